@@ -20,7 +20,7 @@ kinds:
       thu: {open: "8:30-17:30", staffed: "8:30-17:30"}
       fri: {open: "8:30-17:30", staffed: "8:30-17:30"}
       shifted_as_monday: true
-    always: [menus.demo-resident, overviews.portrait, overviews.nine-tables, reports.street-monthly, reports.by-grid, care.demo-care]
+    always: [menus.demo-resident, overviews.portrait, overviews.nine-tables, reports.street-monthly, care.demo-care]
     rows: [services.law-advice, series.micro-class, reports, requests.steward-call, services.lend-a-hand,
            services.mediation, requests.praise, lendables.umbrellas, facilities]
     without: [amenities.phone-charge, amenities.wifi, amenities.medkit, amenities.microwave, amenities.battery]

@@ -14,7 +14,7 @@ static const char *const words[] = {
 /* Whose matters a right reaches. */
 enum extent { NOBODYS, OWN, GRIDS, STATIONS };
 
-/* A warden has no column, so each right reaches nobody's matters. */
+/* Wardens and viewers have no column, so each right reaches nobody's matters. */
 static const enum extent rights[RIGHT_COUNT][MEMBER_COUNT] = {
     /*                            greeter   officer   head */
     [RIGHT_LIST] = {STATIONS, STATIONS, STATIONS},
@@ -99,7 +99,7 @@ enum right right_of_move(enum op_kind kind)
 
 bool member_may_become(enum member_role from, enum member_role to)
 {
-    return (from == MEMBER_WARDEN) == (to == MEMBER_WARDEN);
+    return from == to || (member_role_is_staff(from) && member_role_is_staff(to));
 }
 
 const char *member_role_word(enum member_role role)

@@ -14,13 +14,19 @@
     X(GREETER, "greeter") /* 迎宾: stands at the counter */                                      \
     X(OFFICER, "officer") /* 网格员: looks after grids */                                       \
     X(HEAD, "head")       /* 站长: answers for the station */                                    \
-    X(WARDEN, "warden")   /* 楼栋长 or volunteer: no staff, and has none of the rights below */
+    X(WARDEN, "warden")   /* 楼栋长 or volunteer: no staff, and has none of the rights below */ \
+    X(VIEWER, "viewer")   /* a director who reads only figures: no staff either */
 
 #define MEMBER_ROLE_ENUM(name, word) MEMBER_##name,
 enum member_role { MEMBER_ROLE_LIST(MEMBER_ROLE_ENUM) MEMBER_COUNT };
 #undef MEMBER_ROLE_ENUM
 /* The roles before this number are those of staff. */
 enum { MEMBER_STAFF_ROLES = MEMBER_WARDEN };
+
+static inline bool member_role_is_staff(enum member_role role)
+{
+    return (int)role < MEMBER_STAFF_ROLES;
+}
 
 enum right {
     RIGHT_LIST,              /* which matters there are, without anything personal */
@@ -63,7 +69,7 @@ bool member_may(enum member_role role, enum right right, const struct right_matt
 /* The right that staff need for a move of a request. */
 enum right right_of_move(enum op_kind kind);
 
-/* A warden never becomes staff, nor the reverse, because kiosks know only the accounts of staff. */
+/* Only staff change their role, and stay staff, because kiosks know only the accounts of staff. */
 bool member_may_become(enum member_role from, enum member_role to);
 
 const char *member_role_word(enum member_role role);

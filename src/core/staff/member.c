@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/domain/call_back_sql.h"
 #include "core/domain/member_name.h"
+#include "core/domain/member_sql.h"
 #include "core/staff/complaint.h"
 #include "core/staff/former_post.h"
 #include "core/staff/owner.h"
@@ -164,25 +165,28 @@ bool member_find_any_badge(struct store *store, const char *hash, struct member 
 bool member_find(struct store *store, const char *id, struct member *out)
 {
     return read_one(
-        db_query(store->db, MEMBER_COLUMNS " WHERE id = ?1 AND role <> 'warden'", "s", id), out);
+        db_query(store->db, MEMBER_COLUMNS " WHERE id = ?1 AND " MEMBER_IS_STAFF_SQL, "s", id),
+        out);
 }
 
 bool member_find_badge(struct store *store, const char *hash, struct member *out)
 {
     return read_one(
-        db_query(store->db, MEMBER_COLUMNS " WHERE badge = ?1 AND role <> 'warden'", "s", hash),
+        db_query(store->db, MEMBER_COLUMNS " WHERE badge = ?1 AND " MEMBER_IS_STAFF_SQL, "s", hash),
         out);
 }
 
-static size_t list_accounts(struct store *store, const char *station, bool of_wardens,
+/* `outsiders` is the word of a role that is not staff, or "" for all staff. */
+static size_t list_accounts(struct store *store, const char *station, const char *outsiders,
                             struct member *out, size_t max)
 {
     size_t n = 0;
-    struct query *query = db_query(store->db,
-                                   MEMBER_COLUMNS " WHERE (?1 = '' OR station IN('', ?1))"
-                                                  " AND CAST(role = 'warden' AS INTEGER) = ?2"
-                                                  " ORDER BY is_active DESC, name, id",
-                                   "si", station, (int64_t)of_wardens);
+    struct query *query =
+        db_query(store->db,
+                 MEMBER_COLUMNS " WHERE (?1 = '' OR station IN('', ?1))"
+                                " AND CASE WHEN " MEMBER_IS_STAFF_SQL " THEN '' ELSE role END = ?2"
+                                " ORDER BY is_active DESC, name, id",
+                 "ss", station, outsiders);
     while (query_next(query)) {
         if (n < max) {
             read_row(query, &out[n]);
@@ -194,12 +198,25 @@ static size_t list_accounts(struct store *store, const char *station, bool of_wa
 
 size_t member_list(struct store *store, const char *station, struct member *out, size_t max)
 {
-    return list_accounts(store, station, false, out, max);
+    return list_accounts(store, station, "", out, max);
 }
 
 size_t member_list_wardens(struct store *store, const char *station, struct member *out, size_t max)
 {
-    return list_accounts(store, station, true, out, max);
+    return list_accounts(store, station, member_role_word(MEMBER_WARDEN), out, max);
+}
+
+size_t member_list_all(struct store *store, const char *station, struct arena *arena,
+                       struct member **out)
+{
+    size_t room = (size_t)db_int(store->db, 0, "SELECT count(*) FROM member", ""), n = 0;
+    const char *const kinds[] = {"", member_role_word(MEMBER_VIEWER),
+                                 member_role_word(MEMBER_WARDEN)};
+    *out = arena_array(arena, room + 1, sizeof **out);
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0] && n < room; i++) {
+        n += list_accounts(store, station, kinds[i], *out + n, room - n);
+    }
+    return n < room ? n : room;
 }
 
 /* If no version of the object is kept, nobody knows whether it was confidential. */
@@ -401,7 +418,7 @@ static void member_effect(struct application *a)
             forget_phones(a);
         }
         bool has_new_post =
-            is_known && member.role != MEMBER_WARDEN && former_post_differs(&before, &member);
+            is_known && member_role_is_staff(member.role) && former_post_differs(&before, &member);
         if (has_new_post) {
             former_post_add(a, &before);
         }

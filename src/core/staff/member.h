@@ -1,15 +1,16 @@
 /* Members: staff who sign in (core/domain/member.h). The hub's operator or a station's head makes
  * them; the terminals of their station know them, so that they can sign in without a network.
  *
- * The accounts of wardens (features/wardens/warden.h) are in the same table, but only the functions
- * that say so find them. So every rule, list and picker takes a warden for a stranger, and no kiosk
- * gets the account. */
+ * The accounts of wardens (features/wardens/warden.h) and of viewers are in the same table, but
+ * only the functions that say so find them. So every rule, list and picker takes them for
+ * strangers, and no kiosk gets such an account or encrypts anything for it. */
 #ifndef CORE_STAFF_MEMBER_H
 #define CORE_STAFF_MEMBER_H
 
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/arena.h"
 #include "base/buf.h"
 #include "core/domain/member.h"
 #include "core/store/store.h"
@@ -21,12 +22,15 @@ bool member_find_badge(struct store *store, const char *hash, struct member *out
  * take nobody's place. Returns how many there are. */
 size_t member_list(struct store *store, const char *station, struct member *out, size_t max);
 
-/* These three also find a warden, or list only wardens. They are for signing in on the web page,
- * for administering accounts, and for showing a name. */
+/* These also find wardens and viewers, or list only wardens. They are for signing in on the web
+ * page, for administering accounts, and for showing a name. */
 bool member_find_any(struct store *store, const char *id, struct member *out);
 bool member_find_any_badge(struct store *store, const char *hash, struct member *out);
 size_t member_list_wardens(struct store *store, const char *station, struct member *out,
                            size_t max);
+/* Lists staff, then viewers, then wardens. */
+size_t member_list_all(struct store *store, const char *station, struct arena *arena,
+                       struct member **out);
 
 /* A terminal without a network goes on with a badge that was renewed until it hears of that, and
  * what is signed there meanwhile counts. Eight days: the longest public holidays, in which nobody

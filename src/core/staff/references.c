@@ -1,11 +1,12 @@
 /* How staff accounts and kiosks refer to the content (core/store/records/reference.h). */
+#include "core/domain/member_sql.h"
 #include "core/store/records/reference.h"
 
 static const struct reference_row references[] = {
     {KIND(GRID),
      "SELECT m.station, g.value, count(*), group_concat(m.name, ', ') FROM member m,"
      " json_each('[' || replace(json_quote(m.grids), ' ', '\",\"') || ']') g"
-     " WHERE m.is_active = 1 AND m.role <> 'warden' GROUP BY 1, 2",
+     " WHERE m.is_active = 1 AND m." MEMBER_IS_STAFF_SQL " GROUP BY 1, 2",
      reference_find_grid, MSG_DANGLING_GRID_STAFF},
     {KIND(STATION),
      "SELECT station, station, count(*), group_concat(name, ', ') FROM member"

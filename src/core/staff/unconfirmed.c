@@ -41,12 +41,9 @@ bool unconfirmed_may_open(struct store *store, const struct member *member, cons
 
 size_t unconfirmed_list_accounts(struct store *store, struct arena *arena, struct member **out)
 {
-    size_t staff = member_list(store, "", NULL, 0), n = 0;
-    size_t wardens = member_list_wardens(store, "", NULL, 0);
-    struct member *all = arena_array(arena, staff + wardens + 1, sizeof *all);
-    (void)member_list(store, "", all, staff);
-    (void)member_list_wardens(store, "", all + staff, wardens);
-    for (size_t i = 0; i < staff + wardens; i++) {
+    struct member *all = NULL;
+    size_t accounts = member_list_all(store, "", arena, &all), n = 0;
+    for (size_t i = 0; i < accounts; i++) {
         if (all[i].is_active) {
             all[n++] = all[i];
         }

@@ -24,7 +24,7 @@ static const struct program_option options[LEN] = {
     [ID] = {"--id", "ID", "the staff member's id: a-z, 0-9 and -", OPTION_OPTIONAL},
     [NAME] = {"--name", "TEXT", "the name shown to visitors: a surname and a form of address",
               OPTION_OPTIONAL},
-    [ROLE] = {"--role", "ROLE", "greeter, officer, head or warden", OPTION_OPTIONAL},
+    [ROLE] = {"--role", "ROLE", "greeter, officer, head, warden or viewer", OPTION_OPTIONAL},
     [STATION] = {"--station", "ID",
                  "the station where the staff member works (default: the only station)",
                  OPTION_OPTIONAL},
@@ -56,14 +56,10 @@ static const struct program program = {
 
 static int list(struct ctl *ctl, const char *station)
 {
-    size_t room =
-        member_list(ctl->store, "", NULL, 0) + member_list_wardens(ctl->store, "", NULL, 0) + 1;
-    struct member *members = xalloc(room * sizeof *members);
-    size_t n = member_list(ctl->store, station != NULL ? station : "", members, room);
-    if (n < room) {
-        n += member_list_wardens(ctl->store, station != NULL ? station : "", members + n, room - n);
-    }
-    for (size_t i = 0; i < n && i < room; i++) {
+    struct arena arena = {0};
+    struct member *members = NULL;
+    size_t n = member_list_all(ctl->store, station != NULL ? station : "", &arena, &members);
+    for (size_t i = 0; i < n; i++) {
         const struct member *member = &members[i];
         printf("%s %s, %s of %s%s%s%s%s%s\n", member->id, member->name,
                member_role_word(member->role),
@@ -80,7 +76,7 @@ static int list(struct ctl *ctl, const char *station)
     if (n == 0) {
         ctl_say("nobody can sign in\n");
     }
-    free(members);
+    arena_fini(&arena);
     return EXIT_SUCCESS;
 }
 
@@ -105,8 +101,8 @@ static int take_words(const char *const *values, struct member *out)
     if (values[ROLE] != NULL) {
         int role = member_role_parse(values[ROLE]);
         if (role < 0) {
-            return options_complain(&program, "“%s”: expected greeter, officer, head or warden",
-                                    values[ROLE]);
+            return options_complain(
+                &program, "“%s”: expected greeter, officer, head, warden or viewer", values[ROLE]);
         }
         out->role = (enum member_role)role;
     }
@@ -148,7 +144,8 @@ static int explain(struct ctl *ctl, const struct account_change *change, enum ad
                         wanted->id, known.name);
     }
     if (refusal == ADMIN_WARDEN_APART) {
-        return ctl_fail(&program, "a warden cannot become staff, nor the reverse; use a new id");
+        return ctl_fail(
+            &program, "a warden or viewer keeps that role, and staff cannot get it; use a new id");
     }
     if (refusal == ADMIN_WARDEN_STATION) {
         return ctl_fail(&program, "a warden belongs to one station; give --station");

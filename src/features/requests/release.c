@@ -8,6 +8,7 @@
 #include <stdio.h>
 
 #include "base/str.h"
+#include "core/domain/member_sql.h"
 #include "core/domain/passed.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
@@ -111,10 +112,11 @@ static void submit(struct store *store, const char *owner, const char *ticket,
 
 static bool next_former_member(struct store *store, char id[CONTENT_ID_SIZE])
 {
-    struct query *query = db_query(
-        store->db,
-        "SELECT id FROM member WHERE is_active = 0 AND role <> 'warden' AND id > ?1 ORDER BY id LIMIT 1",
-        "s", id);
+    struct query *query =
+        db_query(store->db,
+                 "SELECT id FROM member WHERE is_active = 0 AND " MEMBER_IS_STAFF_SQL
+                 " AND id > ?1 ORDER BY id LIMIT 1",
+                 "s", id);
     bool is_found = query_next(query) && str_copy(id, CONTENT_ID_SIZE, query_text(query, 0));
     query_end(query);
     return is_found;

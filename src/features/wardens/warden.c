@@ -245,7 +245,7 @@ static void judge_warden(struct application *a)
 /* A transfer takes a name that is no colleague's for an office outside. */
 static void vet(struct application *a)
 {
-    if (a->kind == OP_TRANSFER && colleagues_is_warden(a->store, a->body.to)) {
+    if (a->kind == OP_TRANSFER && colleagues_is_outsider(a->store, a->body.to)) {
         verdict_set(a, VERDICT_REFUSED, REASON_NOT_ALLOWED_NOW);
     }
 }

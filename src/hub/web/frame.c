@@ -383,17 +383,41 @@ static void put_inside(const struct turn *turn, struct html *html)
     html->related = make_related(turn, html, &navigation);
 }
 
-/* A warden's pages have no navigation, no alerts and no script. */
-static void put_warden_head(struct html *html)
+/* The pages of wardens and viewers have no alerts and no script. */
+static void put_plain_head(struct html *html, enum msg title, struct attributes body)
 {
     html_write(html,
                "<!doctype html>\n<html lang=\"%s\"><head><meta charset=\"utf-8\">"
                "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">"
                "<meta name=\"robots\" content=\"noindex\"><title>%s</title>"
-               "<link rel=\"stylesheet\" href=\"" COUNTER_ROOT "/web.css\"></head>\n"
-               "<body class=\"warden\">",
-               html->lang == LANG_ZH ? "zh-CN" : "en", html_say(html, MSG_WARDEN_HOME));
+               "<link rel=\"stylesheet\" href=\"" COUNTER_ROOT "/web.css\"></head>\n<body%a>",
+               html->lang == LANG_ZH ? "zh-CN" : "en", html_say(html, title), body);
     put_old_browser(html, MSG_PHONES_OLD_BROWSER);
+}
+
+static void put_outsider_head(const struct turn *turn, struct html *html)
+{
+    static const struct {
+        const char *path;
+        enum msg label;
+    } tabs[] = {{"/figures", MSG_WEB_NAV_FIGURES}};
+    if (turn->member.role == MEMBER_WARDEN) {
+        put_plain_head(html, MSG_WARDEN_HOME, ATTRIBUTES(" class=\"warden\""));
+        return;
+    }
+    put_plain_head(html, MSG_WEB_NAV_FIGURES, ATTRIBUTES(" class=\"staff\" data-viewer"));
+    html_write(html, "<header><div class=\"top\"><b>%s</b>%s", turn->member.name,
+               markup_button(html, switch_language(html, "plain language")));
+    html_form(html, "/out", "out");
+    html_submit(html, html_say(html, MSG_COUNTER_SIGN_OUT), "plain");
+    html_write(html, "</div></header><nav class=\"sections tabs\" aria-label=\"%s\">",
+               html_say(html, MSG_WEB_MENU));
+    for (size_t i = 0; i < sizeof tabs / sizeof tabs[0]; i++) {
+        html_write(html, "<a href=\"" COUNTER_ROOT "%s\"%a>%s</a>", tabs[i].path,
+                   mark_current(str_equal(turn->request->path, tabs[i].path)),
+                   html_say(html, tabs[i].label));
+    }
+    html_write(html, "</nav>\n");
 }
 
 static void init_page(const struct turn *turn, struct html *html)
@@ -421,8 +445,8 @@ static void put_warnings(const struct turn *turn, struct html *html)
 void counter_begin_page(const struct turn *turn, struct html *html)
 {
     init_page(turn, html);
-    if (turn->found == SESSION_IN && turn->member.role == MEMBER_WARDEN) {
-        put_warden_head(html);
+    if (turn->found == SESSION_IN && !member_role_is_staff(turn->member.role)) {
+        put_outsider_head(turn, html);
         return;
     }
     (turn->found == SESSION_IN ? put_inside : put_outside)(turn, html);
@@ -470,8 +494,8 @@ void frame_begin(struct turn *turn, struct html *html, const char *title, const 
 void frame_begin_bare(const struct turn *turn, struct html *html)
 {
     init_page(turn, html);
-    if (turn->member.role == MEMBER_WARDEN) {
-        put_warden_head(html);
+    if (!member_role_is_staff(turn->member.role)) {
+        put_outsider_head(turn, html);
     } else {
         put_head(turn, html, NULL);
         html_write(html, "<header class=\"pinned\"><div id=\"alerts\" role=\"alert\"></div>");
@@ -497,13 +521,17 @@ void counter_refuse(struct turn *turn, int status, enum msg msg)
 {
     struct html html;
     bool is_warden = turn->found == SESSION_IN && turn->member.role == MEMBER_WARDEN;
+    bool is_viewer = turn->found == SESSION_IN && turn->member.role == MEMBER_VIEWER;
     frame_begin(turn, &html, NULL, "refusal");
     html_write(&html,
                "<div class=\"card\"><div class=\"body stack\"><h1 class=\"why\">%s</h1>"
                "<p>%s</p></div></div></main>\n",
                html_say(&html, msg),
-               make_button(&html, is_warden ? MSG_WARDEN_HOME : MSG_COUNTER_TO_DESK, NULL, NULL,
-                           COUNTER_ROOT));
+               make_button(&html,
+                           is_warden   ? MSG_WARDEN_HOME
+                           : is_viewer ? MSG_WEB_NAV_FIGURES
+                                       : MSG_COUNTER_TO_DESK,
+                           NULL, NULL, COUNTER_ROOT));
     counter_answer_page(turn->answer, status, html_end(&html));
 }
 

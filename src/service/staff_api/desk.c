@@ -485,7 +485,7 @@ void desk_answer(const struct desk *desk, const json_t *question, struct buf *ou
 {
     struct access access = {.body = ""};
     size_t start = out->len;
-    if (desk->member.role == MEMBER_WARDEN || is_withheld(desk, question)) {
+    if (!member_role_is_staff(desk->member.role) || is_withheld(desk, question)) {
         put_refused(out, REASON_NO_RIGHT);
         return;
     }

@@ -33,7 +33,7 @@ _Static_assert(sizeof table / sizeof table[0] == RIGHT_COUNT, "every right has i
 
 static void test_table(void)
 {
-    static const char letters[MEMBER_COUNT + 1] = "gohw";
+    static const char letters[MEMBER_COUNT + 1] = "gohwv";
     for (size_t i = 0; i < sizeof table / sizeof table[0]; i++) {
         CHECK_INT(table[i].right, i);
         for (int matter = 0; matter < 8; matter++) {

@@ -73,6 +73,7 @@ TERMS = (REQUEST_SQL, STATUS_SQL, STATUS_SQL.with_name("promised.h"),
          REQUEST_SQL.parents[2] / "features/lending/loan_item.h",
          REQUEST_SQL.parents[2] / "features/care/result.h",
          REQUEST_SQL.parents[2] / "core/domain/passed.h", REQUEST_SQL.with_name("booking_sql.h"),
+         REQUEST_SQL.with_name("member_sql.h"),
          REQUEST_SQL.with_name("call_back_sql.h"), REQUEST_SQL.parents[2] / "features/requests/additions.h")
 
 

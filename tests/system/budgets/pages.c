@@ -25,7 +25,7 @@ static const struct budgeted_page {
     {.path = "/resident/",
      .last_step = "SELECT id FROM resident WHERE station = 'demo' ORDER BY op DESC LIMIT 1"},
     {.path = "/ledger/care"},
-    {.path = "/figures"},
+    {.path = "/figures", .may_grow = true}, /* The report has the year to date. */
     {.path = "/ledger/figures/2026-11/in/contest"},
     {.path = "/ledger/figures/2026-11/grid/g1"},
     /* These show the year so far, of which the usual history has only a month. */

@@ -7,6 +7,7 @@ reader.
 
 import collections
 import os
+import subprocess
 import sys
 
 import ending
@@ -15,7 +16,7 @@ import station
 import stations
 import test_markers
 import wizard_station
-from markers import Markers
+from markers import Markers, read_files
 from reader import Reader
 from writer import Writer
 
@@ -62,6 +63,33 @@ class WizardMarkerTest(test_markers.MarkerTest):
                         marker.name, rules.MAY_READ[reader.role]):
                     self.report("shown", marker, test_markers.name_page(reader, paths))
         self.assertFalse(self.findings, "\n".join(self.describe_findings()))
+        self.read_as_viewer()
+
+    def read_as_viewer(self):
+        """A viewer follows every link, and tries every address at which the manager saw a marker."""
+        viewer = Reader(self.station, "a viewer", self.station.hire("viewer", self.station.own.id))
+        paths = ["/counter/figures", *viewer.navigation]
+        for path in paths:
+            page = viewer.get(path)
+            self.assertEqual(page.status, 200, path)
+            self.assertRegex(path, r"^/counter/(figures|use)\b")
+            self.assertEqual([form.action for form in page.forms if form.method == "POST"],
+                             ["/counter/out"] if page.forms else [])
+            paths += dict.fromkeys(link for link in page.links if link not in paths)
+            if ".pdf" in path:
+                words = subprocess.run(["pdftotext", "-", "-"], input=page.body, check=True,
+                                       capture_output=True).stdout
+                self.assertEqual(self.markers.found_in(words), [], path)
+        self.assertTrue(any(".xlsx" in path for path in paths))
+        tried = {path for seen in self.manager.saw.values() for path in seen}
+        tried |= {"/counter/alerts", "/counter/pulse", "/counter/more", "/counter/ledger/figures"}
+        for path in tried:
+            if path.startswith("/counter/"):
+                self.assertEqual(viewer.get(path).status, 403, path)
+        self.assertEqual(dict(viewer.saw), {})
+        self.station.kiosk.catch_up()
+        for name, data in read_files(self.station.kiosk.data):
+            self.assertNotIn(b'viewer', data, name)
 
     def test_centre(self):
         self.walk(stations.CENTRE)

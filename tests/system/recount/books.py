@@ -537,6 +537,8 @@ class Books:
         added = [one for one in self.supplements.values() if has_added and one["figure"] == figure["id"]
                  and first.isoformat() <= one["first"] and one["last"] <= last.isoformat()]
         items = self._counted(figure, first, last)
+        if figure["counts"] == "entered" and not added:
+            return Amount(None, False)
         if items is None:
             said = {one["grid"] or None: one["n"] for one in added if one["last"] == last.isoformat()}
             if set(grids) <= set(said):

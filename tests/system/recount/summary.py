@@ -1,36 +1,22 @@
-"""Counts the report of all stations a second time, from the diary that yizhan-life leaves."""
+"""Counts the services of all stations a second time, from the diary that yizhan-life leaves."""
 
 import contextlib
-import fractions
 import sqlite3
 
-from books import tenths
 from jobs import JobBooks
 
-SUMS = {"骑手签到": "check-ins", "借用物品": "loans", "发放物资": "hand-outs", "活动场次": "events",
-        "预约人次": "booked", "参加人次": "attendance", "受理事项": "filed", "办好的事": "settled",
-        "居民评价": "rated"}
-SERVICES = ("check-ins", "attendance", "filed", "loans", "hand-outs")
-RATES = {"按时办好率": ("settled-in-time", "due"), "满意率": ("satisfied", "rated")}
+MEASURES = {"骑手签到": "check-ins", "参加人次": "attendance", "受理事项": "filed", "借用物品": "loans"}
 
 
 def count_station(books, days):
-    """Manual entries count, except in the ratings and the parts of a rate."""
+    """Manual entries count, except for supplies, of which each hand-out is one service."""
     def count(measure):
         figures = [one for one in books.own("figure")
                    if one["counts"] == measure and not {"of", "share_of"} & set(one)]
-        takes_entries = figures and measure in SUMS.values() and measure != "rated"
-        figure = figures[0] if takes_entries else {"id": "", "counts": measure}
-        return books._sum(figure, *days, None).n or 0
-    return {measure: count(measure)
-            for measure in (*SUMS.values(), "settled-in-time", "due", "satisfied")}
-
-
-def describe(sums):
-    return {"服务人次": sum(sums[measure] for measure in SERVICES),
-            **{name: sums[measure] for name, measure in SUMS.items()},
-            **{name: tenths(fractions.Fraction(100 * sums[part], sums[whole]))
-               if sums[whole] else None for name, (part, whole) in RATES.items()}}
+        return books._sum(figures[0] if figures else {"id": "", "counts": measure}, *days, None).n
+    parts = {name: count(measure) or 0 for name, measure in MEASURES.items()}
+    parts["领取物资"] = sum(days[0] <= item.day <= days[1] for item in books.flows["hand-outs"])
+    return {"服务人次": sum(parts.values()), **parts}
 
 
 def count_columns(folder, stations, now, days):
@@ -40,4 +26,4 @@ def count_columns(folder, stations, now, days):
     diary = (folder / "diary.jsonl").read_text("utf-8").splitlines()
     each = [count_station(JobBooks(diary, station, now, states), days) for station in stations]
     total = {measure: sum(one[measure] for one in each) for measure in each[0]}
-    return [describe(sums) for sums in (total, *each)]
+    return [total, *each]

@@ -56,12 +56,13 @@ static void hire(struct story *story, char letter, const struct contact_cost *co
     actor->member.role = strchr("gG", letter)    ? MEMBER_GREETER
                          : strchr("opO", letter) ? MEMBER_OFFICER
                          : strchr("wW", letter)  ? MEMBER_WARDEN
+                         : letter == 'd'         ? MEMBER_VIEWER
                                                  : MEMBER_HEAD;
     str_copy(actor->member.station, sizeof actor->member.station,
-             strchr("GOH", letter) ? "riverside"
-             : letter == 'F'       ? "far"
-             : letter == 'a'       ? ""
-                                   : "demo");
+             strchr("GOH", letter)  ? "riverside"
+             : letter == 'F'        ? "far"
+             : strchr("ad", letter) ? ""
+                                    : "demo");
     str_copy(actor->member.grids, sizeof actor->member.grids, letter == 'p' ? "g2" : "g1");
     badge_make(&story->env, actor->badge);
     require(member_lock(&story->env, actor->badge, STORY_PIN, cost, &actor->member), "a badge");

@@ -10,7 +10,7 @@
 #include "service/engine/step.h"
 #include "support/fixture.h"
 
-#define STORY_STAFF "gophGOHFaxwW"
+#define STORY_STAFF "gophGOHFaxwWd"
 #define STORY_PIN "190283"
 enum { STORY_STAFF_LEN = sizeof STORY_STAFF - 1, STORY_VISITOR = 'v' };
 

@@ -10,6 +10,13 @@ yizhan_extra_tests(stations_walk_all)
 yizhan_test_seconds(15 stations_walk_sample)
 yizhan_test_seconds(100 stations_walk_all)
 
+add_test(NAME stations_report
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_report.py
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(stations_report PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
+yizhan_test_seconds(25 stations_report)
+yizhan_long_tests(stations_report)
+
 add_test(NAME counter_setup_kinds
   COMMAND ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/tests/hub/web/test_setup.py Centre Point
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/tests/hub/web)

@@ -127,6 +127,15 @@ class ReleaseTest(MemberTest):
 
 
 class OlderKioskTest(ReleaseTest):
+    def test_a_viewer_is_nobody_at_the_kiosk(self):
+        self.hub.stop()
+        self.hub.start()
+        badge, _ = self.hire("viewer", "ma", "马主任")
+        self.revoke_badge()
+        self.assertEqual(read(self.kiosk, "SELECT id FROM member WHERE id = 'ma'"), [])
+        self.kiosk.scan_until(badge, lambda tree: "工牌" in tree.text())
+        self.assertNotIn(self.kiosk.settled().screen, ("sign_in", "desk"))
+
     def is_named(self):
         """To the technician and to the manager alike."""
         doctor = self.hub.ctl("doctor", "--lang", "zh", check=False).stdout

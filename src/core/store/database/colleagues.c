@@ -1,6 +1,7 @@
 #include "core/store/database/colleagues.h"
 
 #include "base/str.h"
+#include "core/domain/member_sql.h"
 #include "core/store/internal.h"
 
 struct colleagues colleagues_read(struct store *store, struct arena *arena)
@@ -12,7 +13,7 @@ struct colleagues colleagues_read(struct store *store, struct arena *arena)
     struct member *all = arena_array(arena, most + 1, sizeof *all);
     struct query *query = db_query(
         store->db,
-        "SELECT id, station, name, grids, is_active, role FROM member WHERE role <> 'warden'"
+        "SELECT id, station, name, grids, is_active, role FROM member WHERE " MEMBER_IS_STAFF_SQL
         " UNION SELECT member, station, name, grids, 0, role FROM former_post"
         " ORDER BY 1, 5, 2, 3, 4, 6",
         "");
@@ -37,9 +38,9 @@ void colleagues_apply(struct store *store, struct catalogue *catalogue)
     arena_fini(&arena);
 }
 
-bool colleagues_is_warden(struct store *store, const char *id)
+bool colleagues_is_outsider(struct store *store, const char *id)
 {
     return id != NULL && store->role == STORE_HUB &&
-           db_int(store->db, 0, "SELECT 1 FROM member WHERE id = ?1 AND role = 'warden'", "s",
-                  id) != 0;
+           db_int(store->db, 0, "SELECT 1 FROM member WHERE id = ?1 AND NOT " MEMBER_IS_STAFF_SQL,
+                  "s", id) != 0;
 }

@@ -239,7 +239,7 @@ static void park(struct application *a, enum reason reason)
     verdict_set(a, VERDICT_PARKED, is_known ? recorded->reason : reason);
 }
 
-/* No op's own rule is asked, so a new kind of op is closed to wardens. */
+/* No op's own rule is asked, so a new kind of op is closed to wardens. A viewer may make none. */
 static void judge_warden(struct application *a)
 {
     verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT);
@@ -287,7 +287,7 @@ enum reason apply_find_veto(struct store *store, enum op_kind kind, const char *
 static void judge_anew(struct application *a)
 {
     redirect(a);
-    if (colleagues_is_warden(a->store, a->context->member)) {
+    if (colleagues_is_outsider(a->store, a->context->member)) {
         judge_warden(a);
     } else {
         op_row_of(a->store, a->kind)->judge(a);
@@ -321,8 +321,8 @@ static void judge(struct application *a)
         verdict_set(a, VERDICT_REFUSED, REASON_NOT_PROVEN);
         return;
     }
-    if (!str_equal(a->op->kiosk, "hub") && colleagues_is_warden(a->store, a->context->member)) {
-        verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT); /* No kiosk signs a warden in. */
+    if (!str_equal(a->op->kiosk, "hub") && colleagues_is_outsider(a->store, a->context->member)) {
+        verdict_set(a, VERDICT_REFUSED, REASON_NO_RIGHT); /* A kiosk signs in only staff. */
         return;
     }
     /* What was provisional is judged now; anything else was said for good. */

@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/domain/member_sql.h"
 #include "core/store/envelopes/erasure.h"
 #include "core/store/internal.h"
 #include "core/store/vault_private.h"
@@ -21,7 +22,7 @@ enum {
 
 /* Every role sees care alerts, so every member of the station ?1 is a reader. */
 #define READERS                                                                                    \
-    "SELECT box_key FROM member WHERE is_active = 1 AND station IN('', ?1) AND role <> 'warden'"
+    "SELECT box_key FROM member WHERE is_active = 1 AND station IN('', ?1) AND " MEMBER_IS_STAFF_SQL
 
 static void derive(const unsigned char secret[KEY_SIZE], struct copy_key *out)
 {

@@ -62,6 +62,12 @@ day_number count_first_day(const struct count *count)
     return count->since;
 }
 
+bool count_has_register(struct store *store, const char *station)
+{
+    return db_int(store->db, 0, "SELECT 1 FROM resident WHERE station = ?1 LIMIT 1", "s",
+                  station) != 0;
+}
+
 struct subjects *count_subjects(const struct count *count)
 {
     return count->subjects;
@@ -291,6 +297,22 @@ static void know_all(const struct count *count, struct sum *sum)
     }
 }
 
+/* Releases up to 0.8 kept a 0 for each figure of people at a station without a register. */
+static bool census_has_people(const struct count *count, day_number day)
+{
+    bool has = false;
+    struct query *query = db_query(
+        count->store->db,
+        "SELECT figure FROM census WHERE station = ?1 AND day = ?2 AND grid = '' AND n > 0", "si",
+        count->station, (int64_t)day);
+    while (query_next(query)) {
+        const struct figure *kept =
+            catalogue_find_figure(count->catalogue, count->station, query_text(query, 0));
+        has = has || (kept != NULL && figure_counts_people(kept));
+    }
+    return has;
+}
+
 static bool take_census(const struct count *count, struct sum *sum)
 {
     struct part *none = &sum->parts[count->grids.n], *all = none + 1;
@@ -309,6 +331,10 @@ static bool take_census(const struct count *count, struct sum *sum)
             sum->parts[grid].n = n;
             none->n -= n;
         }
+    }
+    if (all->is_known && all->n == 0 && figure_counts_people(&sum->figure) &&
+        !census_has_people(count, sum->months.last)) {
+        memset(sum->parts, 0, (count->grids.n + 2) * sizeof *sum->parts);
     }
     /* A grid that was made later had no 0. */
     for (size_t i = 0; all->is_known && i < count->grids.n; i++) {
@@ -354,15 +380,18 @@ static void take_rows(struct count *count, const struct figure *figure, struct s
     struct reading added =
         is_stock ? (struct reading){0} : read_supplements(count, figure, sum->months);
     sum->rows = arena_array(count->arena, reading->n + added.n + 1, sizeof(const struct counted *));
-    sum->has_rows = true;
+    sum->has_rows = !reading->is_unknown;
     choose_rows(count, figure, reading, sum);
     for (size_t i = 0; i < added.n; i++) {
         sum->rows[sum->n++] = &added.rows[i];
         add_part(count, sum, &added.rows[i]);
     }
     /* Before the station began, nothing is no 0. */
-    if (sum->months.last >= count->since) {
+    if (sum->months.last >= count->since && (!reading->is_unknown || added.n > 0)) {
         know_all(count, sum);
+    } else if (is_stock && reading->is_unknown) {
+        take_told_stock(count, figure, sum);
+        return;
     }
     for (size_t i = 0; i < sum->n && sum->months.last < count->since; i++) {
         sum->parts[count_grid_index(count, sum->rows[i]->grid)].is_known = true;
@@ -489,23 +518,31 @@ static struct amount amount_of(struct part part)
     return (struct amount){part.is_known, part.n, part.is_supplemented, ATTENTION_NONE, part.noted};
 }
 
+void count_share_parts(struct count *count, const struct figure *figure, struct months months,
+                       struct region region, struct amount *part, struct amount *whole)
+{
+    const struct figure *of = count_is_on_time_rate(count, figure)
+                                  ? count_on_time_part(count, figure, ON_TIME_DUE)
+                                  : whole_of(count, figure);
+    *part = amount_of(part_of(count, figure, months, region));
+    *whole = amount_of(of != NULL ? part_of(count, of, months, region) : (struct part){0});
+    /* What was added by hand to the whole says nothing of its share. */
+    const struct sum *sum = of != NULL ? sum_of(count, of, months) : NULL;
+    for (size_t i = 0; whole->is_supplemented && !part->is_supplemented && i < sum->n; i++) {
+        whole->n -=
+            sum->rows[i]->is_supplement && lies_in(sum->rows[i], region) ? sum->rows[i]->n : 0;
+    }
+}
+
 struct amount count_amount(struct count *count, const struct figure *figure, struct months months,
                            struct region region)
 {
-    struct part part = part_of(count, figure, months, region);
     if (figure->share_of[0] != '\0') {
-        const struct figure *of = count_is_on_time_rate(count, figure)
-                                      ? count_on_time_part(count, figure, ON_TIME_DUE)
-                                      : whole_of(count, figure);
-        struct part whole = of != NULL ? part_of(count, of, months, region) : (struct part){0};
-        /* What was added by hand to the whole says nothing of its share. */
-        const struct sum *sum = of != NULL ? sum_of(count, of, months) : NULL;
-        for (size_t i = 0; whole.is_supplemented && !part.is_supplemented && i < sum->n; i++) {
-            whole.n -=
-                sum->rows[i]->is_supplement && lies_in(sum->rows[i], region) ? sum->rows[i]->n : 0;
-        }
-        return amount_divide(figure, amount_of(part), amount_of(whole));
+        struct amount above, below;
+        count_share_parts(count, figure, months, region, &above, &below);
+        return amount_divide(figure, above, below);
     }
+    struct part part = part_of(count, figure, months, region);
     if (!part.is_known) {
         return (struct amount){0};
     }

@@ -5,7 +5,9 @@
 #ifndef FEATURES_STATS_INDICATORS_COUNT_H
 #define FEATURES_STATS_INDICATORS_COUNT_H
 
+#include "base/buf.h"
 #include "core/crypto/keys.h"
+#include "core/domain/number.h"
 #include "core/store/store.h"
 #include "features/stats/indicators/content.h"
 #include "features/stats/indicators/months.h"
@@ -23,6 +25,9 @@ void count_set_public(struct count *count);
 
 /* The day on which the station's first kiosk was enrolled; today while it has none. */
 day_number count_first_day(const struct count *count);
+/* Whether any resident of the station was ever entered. Until then, no figure of people is known.
+ */
+bool count_has_register(struct store *store, const char *station);
 struct subjects *count_subjects(const struct count *count);
 /* Whether the figure is the on-time rate, and the figures of its parts (on_time.h). */
 bool count_is_on_time_rate(const struct count *count, const struct figure *figure);
@@ -57,7 +62,8 @@ bool figure_counts_people(const struct figure *figure);
 
 struct amount {
     /* False: a stock of which nothing was kept then, a flow of before the station began, a share of
-     * nothing, months to come, or a region that the figure does not know. */
+     * nothing, months to come, a region that the figure does not know, people without a register,
+     * or manual entries that nobody has made. */
     bool is_known;
     int64_t n;                /* in the figure's unit; a share is rounded to the nearest */
     bool is_supplemented;     /* some of it passed no terminal */
@@ -66,6 +72,9 @@ struct amount {
 };
 struct amount count_amount(struct count *count, const struct figure *figure, struct months months,
                            struct region region);
+/* The numerator and the denominator of a share, which can be added over stations. */
+void count_share_parts(struct count *count, const struct figure *figure, struct months months,
+                       struct region region, struct amount *part, struct amount *whole);
 /* The amount of a figure that is a share, from its numerator and its denominator. */
 struct amount amount_divide(const struct figure *figure, struct amount part, struct amount whole);
 
@@ -116,6 +125,17 @@ struct counted_rows {
 /* Of a share those of its numerator; of a stock only while the months are not over. */
 struct counted_rows count_rows(struct count *count, const struct figure *figure,
                                struct months months, struct region region);
+
+/* A rating that the measure `rated` counts. `lead` is its request, or the one it was merged into.
+ */
+struct counted_rating {
+    char lead[TICKET_SIZE];
+    instant completed_at;
+    int64_t stars;
+};
+/* Appends the ratings of the requests that were completed from `from` until before `until`. */
+void count_list_ratings(struct store *store, const char *station, instant from, instant until,
+                        struct buf *out);
 
 /* ---- words.c ---- */
 

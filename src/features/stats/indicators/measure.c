@@ -70,7 +70,11 @@ const struct reading *measure_read(struct count *count, enum measure measure, st
                                     .until = instant_of_day(months.last + 1, 0),
                                     .next = count->readings};
         count->readings = reading;
-        measure_row(measure)->read(reading);
+        reading->is_unknown =
+            measure_row(measure)->is_of_people && !count_has_register(count->store, count->station);
+        if (!reading->is_unknown) {
+            measure_row(measure)->read(reading);
+        }
     }
     return reading;
 }
@@ -164,12 +168,6 @@ static void add_settled(struct reading *reading, enum counted_trait trait)
     }
 }
 
-static void read_rated(struct reading *reading)
-{
-    read_requests(reading);
-    add_settled(reading, COUNTED_RATED);
-}
-
 /* A request is late once its first due time is over. */
 static void read_late(struct reading *reading)
 {
@@ -221,9 +219,7 @@ static void read_due(struct reading *reading)
 /* Reopening a request clears its rating, which is mostly a bad one. That rating still counts on the
  * day of the completion that it was about, unless a later one replaced it. The reopening disproves a
  * good rating that staff have noted. The turn of an op is its row times 1024. */
-#define RATED_BEFORE_REOPENING                                                                     \
-    REQUEST_COLUMNS("d.at") " +"                                                                   \
-    " CASE WHEN " IS_NOTED " THEN 132 WHEN " OP_RATING " >= 4 THEN 12 ELSE 4 END"                  \
+#define FROM_REOPENED_RATINGS                                                                      \
     " FROM reopened_completion d CROSS JOIN request r ON r.ticket = d.ticket"                      \
     " CROSS JOIN op o ON o.n = (SELECT o.n FROM ticket_event e"                                    \
     "  CROSS JOIN op o ON o.n = e.turn / 1024 WHERE e.ticket = d.ticket AND e.turn > d.turn"       \
@@ -235,10 +231,18 @@ static void read_due(struct reading *reading)
 #define OP_RATING "CAST(o.body ->> 'rating' AS INTEGER)"
 #define IS_NOTED "coalesce(o.body ->> 'via', '') = '" CALLER_VIA "'"
 /* A merged group is one request, but each of its residents has a say. */
-#define RATED_DUPLICATES                                                                           \
-    REQUEST_COLUMNS("r.closed_at") " + " RATING_TRAITS                                             \
-    " FROM request r WHERE r.kiosk" KIOSKS WITHIN("r.closed_at") " AND NOT " REQUEST_IS_UNMERGED   \
-    " AND r.rating > 0 AND " REQUEST_IS_COMPLETED
+#define FROM_CURRENT_RATINGS                                                                       \
+    " FROM request r WHERE r.kiosk" KIOSKS WITHIN("r.closed_at") " AND r.rating > 0"               \
+    " AND " REQUEST_IS_COMPLETED " AND (NOT " REQUEST_IS_UNMERGED " OR " REQUEST_IS_IN_FIGURES ")"
+#define RATED                                                                                      \
+    REQUEST_COLUMNS("d.at") " +"                                                                   \
+    " CASE WHEN " IS_NOTED " THEN 132 WHEN " OP_RATING " >= 4 THEN 12 ELSE 4 END"                  \
+    FROM_REOPENED_RATINGS                                                                          \
+    " UNION ALL " REQUEST_COLUMNS("r.closed_at") " + " RATING_TRAITS FROM_CURRENT_RATINGS
+#define LEAD "coalesce(nullif(r.merged_into, ''), r.ticket)"
+#define RATINGS                                                                                    \
+    "SELECT " LEAD ", d.at, " OP_RATING FROM_REOPENED_RATINGS                                      \
+    " UNION ALL SELECT " LEAD ", r.closed_at, r.rating" FROM_CURRENT_RATINGS
 /* clang-format on */
 static_assert(COUNTED_IMPORTED == 1 && COUNTED_IN_TIME == 2 && COUNTED_RATED == 4 &&
                   COUNTED_SATISFIED == 8 && COUNTED_DELAYED == 16 && COUNTED_CLAIM == 64 &&
@@ -275,6 +279,18 @@ static_assert(COUNTED_IMPORTED == 1 && COUNTED_IN_TIME == 2 && COUNTED_RATED == 
 #define CLOSED REQUESTS("r.closed_at") " WHERE r.kiosk" KIOSKS WITHIN("r.closed_at")
 #define REFUSED(referred)                                                                          \
     CLOSED " AND r.state = 'refused' AND r.is_referred = " referred " AND " REQUEST_IS_IN_FIGURES
+
+void count_list_ratings(struct store *store, const char *station, instant from, instant until,
+                        struct buf *out)
+{
+    struct query *query = db_query(store->db, RATINGS, "sii", station, from, until);
+    while (query_next(query)) {
+        struct counted_rating one = {.completed_at = query_int(query, 1),
+                                     .stars = query_int(query, 2)};
+        (void)str_copy(one.lead, sizeof one.lead, query_text(query, 0));
+        buf_append(out, &one, sizeof one);
+    }
+}
 
 /* An event's id begins with that of its activity or occasion. */
 static void place_event(struct count *count, struct counted *row)
@@ -429,7 +445,7 @@ static void read_posts(struct reading *reading)
 
 static void read_nothing(struct reading *reading)
 {
-    (void)reading;
+    reading->is_unknown = true;
 }
 
 /* ---- the measures ---- */
@@ -473,8 +489,7 @@ const struct measure_row *measure_row(enum measure measure)
         [MEASURE_DUE] = {read_due, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
         [MEASURE_LATE] = {read_late, LATE, IN_GRIDS, LEDGER_TO_MATTER, false},
         [MEASURE_DELAYED] = {read_subset, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
-        [MEASURE_RATED] = {read_rated, RATED_BEFORE_REOPENING " UNION ALL " RATED_DUPLICATES,
-                           IN_GRIDS, LEDGER_TO_MATTER, false},
+        [MEASURE_RATED] = OF_REQUESTS(RATED),
         [MEASURE_SATISFIED] = {read_subset, NULL, IN_GRIDS, LEDGER_TO_MATTER, false},
         [MEASURE_ORDERED] = OF_REQUESTS(ORDERED " UNION ALL " WITH_SYSTEMS),
         [MEASURE_VISITS] = {read_plain, CARED(CARE_IS_VISIT), IN_BUILDINGS, "care/file/", true},

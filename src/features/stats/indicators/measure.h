@@ -29,7 +29,8 @@ struct reading {
     instant from, until; /* the same; until is the first second behind them */
     struct counted *rows;
     size_t n, room;
-    unsigned needs; /* traits, of which a row has all or is not its own */
+    unsigned needs;  /* traits, of which a row has all or is not its own */
+    bool is_unknown; /* Nobody has recorded what the rows come from, so their lack is no 0. */
     struct reading *next;
 };
 

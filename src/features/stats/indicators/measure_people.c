@@ -204,9 +204,12 @@ static void add_run(struct reading *reading, const struct estate *estate,
 {
     for (int32_t number = run->first; number <= run->last; number++) {
         struct building building;
-        if (reading->measure == MEASURE_BUILDINGS ||
-            (people_building(reading->count->store, estate->id, number, &building) &&
-             building.lift == LIFT_NONE)) {
+        bool is_any = reading->measure == MEASURE_BUILDINGS;
+        bool is_known =
+            is_any || (people_building(reading->count->store, estate->id, number, &building) &&
+                       building.lift != LIFT_UNKNOWN);
+        reading->is_unknown = reading->is_unknown && !is_known;
+        if (is_any || (is_known && building.lift == LIFT_NONE)) {
             reading_add(reading, (struct counted){.n = 1,
                                                   .grid = estate->grid,
                                                   .estate = estate->id,
@@ -218,6 +221,7 @@ static void add_run(struct reading *reading, const struct estate *estate,
 void measure_buildings(struct reading *reading)
 {
     const struct count *count = reading->count;
+    reading->is_unknown = true;
     for (size_t i = 0; i < count->catalogue->estates_len; i++) {
         const struct estate *estate = &count->catalogue->estates[i];
         for (size_t k = 0; str_equal(estate->station, count->station) && k < estate->buildings_len;

@@ -1,5 +1,6 @@
 #include "features/stats/indicators/pages.h"
 #include "features/stats/indicators/content.h"
+#include "features/stats/indicators/silence.h"
 
 bool figures_may(const struct ledger_call *call)
 {
@@ -24,6 +25,16 @@ void figures_check_read(struct ledger_call *call, int64_t before)
     if (store_failures(call->store) != before) {
         ledger_clear(call);
         ledger_note(call, OUTLINE_WRONG, LT(call, MSG_FIGURES_FAILED), NULL);
+    }
+}
+
+void figures_note_silence(struct ledger_call *call, struct months months)
+{
+    const char *words = silence_say(
+        (struct silence_question){call->store, call->station, months, call->now, call->lang},
+        call->arena);
+    if (words != NULL) {
+        ledger_note(call, OUTLINE_CAUTION, words, NULL);
     }
 }
 

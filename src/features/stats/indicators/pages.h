@@ -19,6 +19,8 @@ bool figures_are_here(struct ledger_call *call);
 /* Last of a page: where the store has failed more often than `before`, a note takes the place of
  * numbers that would be too small. */
 void figures_check_read(struct ledger_call *call, int64_t before);
+/* Adds a warning if a silent kiosk may hold records of these months. */
+void figures_note_silence(struct ledger_call *call, struct months months);
 /* Those that the word names unless they are still to come; else this month. */
 struct months figures_months(const struct ledger_call *call, const char *word);
 /* Adds the tools months.month, .quarter, .year, .before and .after.

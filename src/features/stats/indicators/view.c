@@ -9,6 +9,7 @@ void view_begin(struct figures_view *view, const char *title, const char *tail)
                      ? LF(call, MSG_FIGURES_SO_FAR, months)
                      : months);
     figures_offer_months(call, view->months, "figures", tail);
+    figures_note_silence(call, view->months);
 }
 
 const char *view_figure_path(const struct figures_view *view, const struct figure *figure,

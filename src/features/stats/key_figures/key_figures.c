@@ -25,6 +25,7 @@ static const struct {
     [KEY_CHECK_INS] = {MSG_TREND_CHECK_INS, MEASURE_CHECK_INS, .takes_entries = true},
     [KEY_LOANS] = {MSG_TREND_LOANS, MEASURE_LOANS, .takes_entries = true},
     [KEY_HAND_OUTS] = {MSG_TREND_HAND_OUTS, MEASURE_HAND_OUTS, .takes_entries = true},
+    [KEY_COLLECTIONS] = {MSG_TREND_COLLECTIONS, .measure = MEASURE_COUNT},
     [KEY_SERVICES] = {MSG_TREND_SERVICES, .measure = MEASURE_COUNT},
     [KEY_ON_TIME_RATE] = {MSG_TREND_ON_TIME_RATE, MEASURE_SETTLED_IN_TIME, false, KEY_IN_TIME,
                           KEY_DUE},
@@ -32,8 +33,8 @@ static const struct {
                           KEY_RATED},
 };
 
-const enum key_figure key_service_parts[KEY_SERVICE_PARTS] = {KEY_CHECK_INS, KEY_ATTENDANCE,
-                                                              KEY_FILED, KEY_LOANS, KEY_HAND_OUTS};
+const enum key_figure key_service_parts[KEY_SERVICE_PARTS] = {
+    KEY_CHECK_INS, KEY_ATTENDANCE, KEY_FILED, KEY_LOANS, KEY_COLLECTIONS};
 
 enum msg key_name(enum key_figure key)
 {
@@ -42,7 +43,8 @@ enum msg key_name(enum key_figure key)
 
 bool key_figures_may(const struct member *member)
 {
-    return member_may(member->role, RIGHT_EDIT, &(struct right_matter){.is_of_station = true});
+    return member->role == MEMBER_VIEWER ||
+           member_may(member->role, RIGHT_EDIT, &(struct right_matter){.is_of_station = true});
 }
 
 static struct figure build_in(enum measure measure, bool is_rate)
@@ -147,6 +149,17 @@ void key_amount_add(struct amount *sum, struct amount more)
     sum->is_supplemented = sum->is_supplemented || more.is_supplemented;
 }
 
+/* Manual entries are left out, because they give a number of items and not of visitors. */
+static struct amount count_collections(const struct key_station *station, struct months months)
+{
+    int64_t n =
+        db_int(station->store->db, 0,
+               "SELECT count(*) FROM hand_out WHERE station = ?1 AND at >= ?2 AND at < ?3", "sii",
+               station->id, instant_of_day(months.first, 0), instant_of_day(months.last + 1, 0));
+    return (struct amount){.is_known = n > 0 || months.last >= count_first_day(station->count),
+                           .n = n};
+}
+
 /* The rows are freed after each period, because a street's year has several hundred thousand. */
 void key_station_count(const struct key_station *station, struct months months,
                        struct key_sums *out)
@@ -162,6 +175,7 @@ void key_station_count(const struct key_station *station, struct months months,
             out[i].of[key].attention = ATTENTION_NONE;
         }
     }
+    out[0].of[KEY_COLLECTIONS] = count_collections(station, months);
     for (size_t i = 0; i < key_station_count_regions(station); i++) {
         out[i].of[KEY_SERVICES] = (struct amount){0};
         for (size_t part = 0; part < KEY_SERVICE_PARTS; part++) {
@@ -170,27 +184,6 @@ void key_station_count(const struct key_station *station, struct months months,
     }
     arena_wipe(&arena);
     arena_fini(&arena);
-}
-
-struct amount key_station_count_booked(const struct key_station *station, struct months months,
-                                       struct region region)
-{
-    const struct catalogue *catalogue = store_catalogue(station->store);
-    struct figure figure = build_in(MEASURE_BOOKED, false);
-    for (size_t i = catalogue_len(catalogue, CONTENT_FIGURE); i-- > 0;) {
-        const struct figure *own = &catalogue_figures(catalogue)[i];
-        if (catalogue_is_for(own->station, station->id) && own->measure == MEASURE_BOOKED &&
-            own->of.len == 0 && own->share_of[0] == '\0') {
-            figure = *own;
-        }
-    }
-    struct arena arena = {0};
-    struct count *count = count_begin(station->store, NULL, station->id, station->now, &arena);
-    struct amount amount = count_amount(count, &figure, months, region);
-    amount.attention = ATTENTION_NONE;
-    arena_wipe(&arena);
-    arena_fini(&arena);
-    return amount;
 }
 
 void key_sums_add(struct key_sums *total, const struct key_sums *more)

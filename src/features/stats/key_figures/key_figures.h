@@ -22,6 +22,7 @@ enum key_figure {
     KEY_CHECK_INS,
     KEY_LOANS,
     KEY_HAND_OUTS,
+    KEY_COLLECTIONS, /* the times that somebody got supplies, however many items they were */
     KEY_SERVICES, /* 服务人次, the sum of key_service_parts. It counts services, not people. */
     KEY_SUMS,     /* The rates follow, which are made of the sums. */
     KEY_ON_TIME_RATE = KEY_SUMS,
@@ -48,7 +49,7 @@ struct key_station {
     uint64_t terms; /* a hash of the content and the kiosks, as far as the sums depend on them */
 };
 
-/* Officers and managers may see the key figures of the stations at which they work. */
+/* Officers, managers and viewers may see the key figures of the stations at which they work. */
 bool key_figures_may(const struct member *member);
 
 /* The store must have a catalogue. */
@@ -61,9 +62,6 @@ struct region key_station_region(const struct key_station *station, size_t index
 /* Counts the sums of every region anew. features/stats/key_figures/cache.h avoids that. */
 void key_station_count(const struct key_station *station, struct months months,
                        struct key_sums *out);
-/* The booked places are not among the sums, because a booking does not tell the cache. */
-struct amount key_station_count_booked(const struct key_station *station, struct months months,
-                                       struct region region);
 
 void key_amount_add(struct amount *sum, struct amount more);
 void key_sums_add(struct key_sums *total, const struct key_sums *more);

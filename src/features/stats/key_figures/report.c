@@ -1,136 +1,317 @@
 #include "features/stats/key_figures/report.h"
 
-#include "features/stats/reports/making.h"
+#include "base/str.h"
 
-enum { HEAD_COLUMNS = 2, EM_STATION = 8 };
+enum { EM_STATION = 8 };
 
-static const struct {
-    enum msg heading; /* above this line; MSG_COUNT: none */
-    enum key_figure key;
-    enum msg unit;
-} lines[] = {
-    {MSG_TREND_PART_SERVICES, KEY_SERVICES, MSG_TREND_UNIT_TIMES},
-    {MSG_COUNT, KEY_CHECK_INS, MSG_TREND_UNIT_TIMES},
-    {MSG_COUNT, KEY_LOANS, MSG_TREND_UNIT_ITEMS},
-    {MSG_COUNT, KEY_HAND_OUTS, MSG_TREND_UNIT_PORTIONS},
-    {MSG_TREND_PART_EVENTS, KEY_EVENTS, MSG_TREND_UNIT_EVENTS},
-    {MSG_COUNT, KEY_ATTENDANCE, MSG_TREND_UNIT_TIMES},
-    {MSG_TREND_PART_REQUESTS, KEY_FILED, MSG_TREND_UNIT_ITEMS},
-    {MSG_COUNT, KEY_SETTLED, MSG_TREND_UNIT_ITEMS},
-    {MSG_COUNT, KEY_ON_TIME_RATE, MSG_COUNT},
-    {MSG_COUNT, KEY_RATED, MSG_TREND_UNIT_ITEMS},
-    {MSG_COUNT, KEY_SATISFACTION, MSG_COUNT},
+/* The stations of one sheet. Their table has a column for each, after their total. */
+struct group {
+    const struct key_row **rows;
+    size_t n;
+    struct paper_table *table;
 };
 
-static struct paper_cell make_cell(struct making *making, const struct key_row *row,
-                                   enum key_figure key)
+const struct report *key_report_find(const struct catalogue *catalogue, const char *station)
 {
-    struct figure figure = {.share_of = key >= KEY_SUMS ? "sum" : ""};
-    return making_amount(making, &figure, key_amount(NULL, &row->sums, key));
+    const struct report *first = NULL;
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_REPORT); i++) {
+        const struct report *report = &catalogue_reports(catalogue)[i];
+        bool has_grids = false;
+        for (size_t k = 0; k < report->columns_len; k++) {
+            has_grids |= report->columns[k].is_each_grid || report->columns[k].grid[0] != '\0';
+        }
+        if (catalogue_is_for(report->station, station) && !has_grids) {
+            return report;
+        }
+        first = first == NULL && catalogue_is_for(report->station, station) ? report : first;
+    }
+    return first;
 }
 
-static void put_booked(struct making *making, struct paper_table *table,
-                       const struct key_summary *summary, size_t stations)
-{
-    const struct figure figure = {.share_of = ""};
-    struct paper_cell *cells = making_row(making, table);
-    struct amount total = {0};
-    cells[0].text = MT(making, MSG_TREND_BOOKED);
-    cells[1].text = MT(making, MSG_TREND_UNIT_TIMES);
-    if (summary->chosen.station != NULL) {
-        total = key_station_count_booked(summary->chosen.station, making->order->months,
-                                         summary->chosen.region);
-    }
-    for (size_t i = 0; i < stations; i++) {
-        struct amount own = key_station_count_booked(summary->rows[i].station,
-                                                     making->order->months, WHOLE_STATION);
-        cells[HEAD_COLUMNS + 1 + i] = making_amount(making, &figure, own);
-        key_amount_add(&total, own);
-    }
-    cells[HEAD_COLUMNS] = making_amount(making, &figure, total);
-}
+/* ---- a table with a column for each station ---- */
 
-/* The first column of numbers is what was asked for, and `stations` more follow. */
-static void put_table(struct making *making, const struct key_summary *summary, size_t stations)
+static void begin_sheet(struct making *making, struct group *group, const char *title,
+                        bool has_codes)
 {
-    struct paper_table *table = making_table(making, HEAD_COLUMNS + 1 + stations);
+    size_t at = has_codes + 2U, totals = group->n > 1;
+    making->has_supplement = making->has_unknown = false;
+    (void)making_sheet_of_months(making, title);
+    struct paper_table *table = group->table = making_table(making, at + totals + group->n);
     struct paper_cell *cells = making_row(making, table);
     table->head_rows = 1;
-    table->head_columns = HEAD_COLUMNS;
-    table->columns[0] = (struct paper_column){EM_NAME, true};
-    cells[0] = making_label(MT(making, MSG_PAPER_FIGURE));
-    cells[1] = making_label(MT(making, MSG_PAPER_UNIT));
-    cells[HEAD_COLUMNS] = making_label(MT(making, MSG_PAPER_TOTAL));
-    table->columns[HEAD_COLUMNS].em = stations > 0 ? EM_STATION : 2 * EM_STATION;
-    for (size_t i = 0; i < stations; i++) {
-        table->columns[HEAD_COLUMNS + 1 + i].em = EM_STATION;
-        cells[HEAD_COLUMNS + 1 + i] = making_label(making_copy(making, summary->rows[i].name));
+    table->head_columns = at;
+    table->columns[0].em = EM_CODE;
+    table->columns[at - 2] = (struct paper_column){EM_NAME, true};
+    cells[0] = making_label(MT(making, MSG_PAPER_CODE));
+    cells[at - 2] = making_label(MT(making, MSG_PAPER_FIGURE));
+    cells[at - 1] = making_label(MT(making, MSG_PAPER_UNIT));
+    cells[at] = making_label(MT(making, MSG_PAPER_TOTAL));
+    for (size_t i = 0; i < group->n; i++) {
+        table->columns[at + totals + i].em = group->n > 1 ? EM_STATION : 2 * EM_STATION;
+        cells[at + totals + i] = making_label(making_copy(making, group->rows[i]->station->name));
     }
-    for (size_t n = 0; n < sizeof lines / sizeof lines[0]; n++) {
-        if (lines[n].heading != MSG_COUNT) {
-            cells = making_row(making, table);
-            cells[0] = making_label(MT(making, lines[n].heading));
-            making_join(cells, table->columns_len);
+}
+
+/* Returns the row's cells for numbers: the total's, and then those of the stations. A single
+ * station has only the first. */
+static struct paper_cell *add_line(struct making *making, const struct group *group,
+                                   const char *name, const char *unit)
+{
+    struct paper_cell *cells = making_row(making, group->table) + group->table->head_columns;
+    cells[-2].text = name;
+    cells[-1].text = unit;
+    return cells;
+}
+
+static void end_sheet(struct making *making, const struct group *group)
+{
+    for (size_t i = 0; making->order->station[0] == '\0' && i < group->n; i++) {
+        making_note_silence(making, group->rows[i]->station->id);
+    }
+    if (months_is_week(making->order->months)) {
+        making_note(making, MT(making, MSG_TREND_WEEK_NOTE));
+    }
+    making_legend(making);
+}
+
+static struct key_sums add_up(const struct group *group)
+{
+    struct key_sums total = {0};
+    for (size_t i = 0; i < group->n; i++) {
+        key_sums_add(&total, &group->rows[i]->sums);
+    }
+    return total;
+}
+
+static void put_key(struct making *making, const struct group *group, enum key_figure key)
+{
+    enum msg unit = key == KEY_EVENTS                          ? MSG_TREND_UNIT_EVENTS
+                    : key == KEY_HAND_OUTS                     ? MSG_TREND_UNIT_PORTIONS
+                    : key <= KEY_SATISFIED || key == KEY_LOANS ? MSG_TREND_UNIT_ITEMS
+                                                               : MSG_TREND_UNIT_TIMES;
+    struct figure figure = {.share_of = key >= KEY_SUMS ? "sum" : ""};
+    struct key_sums total = add_up(group);
+    struct paper_cell *cells = add_line(making, group, MT(making, key_name(key)),
+                                        key >= KEY_SUMS ? "%" : MT(making, unit));
+    cells[0] = making_amount(making, &figure, key_amount(NULL, &total, key));
+    for (size_t i = 0; group->n > 1 && i < group->n; i++) {
+        cells[1 + i] = making_amount(making, &figure, key_amount(NULL, &group->rows[i]->sums, key));
+    }
+}
+
+/* ---- the stations' forms ---- */
+
+static const struct figure *find_figure(const struct making *making, const struct key_row *row,
+                                        size_t line)
+{
+    const struct report *report = key_report_find(making->catalogue, row->station->id);
+    return catalogue_find_figure(making->catalogue, row->station->id, report->rows[line].figure);
+}
+
+static bool count_alike(const struct figure *a, const struct figure *b)
+{
+    return a == NULL || b == NULL
+               ? a == b
+               : a->measure == b->measure && a->of.len == b->of.len && a->has_age == b->has_age &&
+                     a->age_from == b->age_from && a->age_to == b->age_to &&
+                     str_equal(a->sex, b->sex) && figure_unit(a) == figure_unit(b) &&
+                     str_equal(a->name.zh, b->name.zh) && str_equal(a->unit.zh, b->unit.zh);
+}
+
+/* Each station has its own copy of a form, with ids of its own. So two forms are alike if they
+ * print the same lines and count them in the same way. */
+static bool are_alike(const struct making *making, const struct key_row *one,
+                      const struct key_row *other)
+{
+    const struct report *a = key_report_find(making->catalogue, one->station->id);
+    const struct report *b = key_report_find(making->catalogue, other->station->id);
+    if (a == NULL || b == NULL || a->rows_len != b->rows_len) {
+        return a == b;
+    }
+    bool is_alike = str_equal(a->name.zh, b->name.zh);
+    for (size_t i = 0; is_alike && i < a->rows_len; i++) {
+        is_alike = str_equal(a->rows[i].code, b->rows[i].code) &&
+                   str_equal(a->rows[i].name.zh, b->rows[i].name.zh) &&
+                   count_alike(find_figure(making, one, i), find_figure(making, other, i));
+    }
+    return is_alike;
+}
+
+/* The sums of one line over the stations that are counted so far. */
+struct line_total {
+    struct paper_cell *cells; /* from add_line; NULL if the line has no figure */
+    struct amount part, whole;
+    bool has_gap;
+};
+
+/* A station that had not begun adds nothing to the events of a period. Any other unknown number
+ * makes the total unknown. The rows are freed after each station, as a street's year has many. */
+static void count_station(struct making *making, const struct group *group, size_t index,
+                          struct line_total *lines, size_t n)
+{
+    const struct paper_order *order = making->order;
+    const struct key_row *row = group->rows[index];
+    struct arena read = {0};
+    struct count *count =
+        count_begin(order->store, order->keys, row->station->id, order->now, &read);
+    for (size_t i = 0; i < n; i++) {
+        if (lines[i].cells == NULL) {
+            continue;
         }
-        cells = making_row(making, table);
-        cells[0].text = MT(making, key_name(lines[n].key));
-        cells[1].text = lines[n].unit != MSG_COUNT ? MT(making, lines[n].unit) : "%";
-        cells[HEAD_COLUMNS] = make_cell(making, &summary->chosen, lines[n].key);
-        for (size_t i = 0; i < stations; i++) {
-            cells[HEAD_COLUMNS + 1 + i] = make_cell(making, &summary->rows[i], lines[n].key);
+        const struct figure *figure = find_figure(making, row, i);
+        struct amount own = count_amount(count, figure, order->months, WHOLE_STATION);
+        struct amount part = own, whole = {0};
+        if (figure->share_of[0] != '\0') {
+            count_share_parts(count, figure, order->months, WHOLE_STATION, &part, &whole);
         }
-        if (lines[n].key == KEY_EVENTS) {
-            put_booked(making, table, summary, stations);
+        own.attention = ATTENTION_NONE;
+        lines[i].cells[group->n > 1 ? 1 + index : 0] = making_amount(making, figure, own);
+        lines[i].has_gap |= !part.is_known && (measure_is_stock(figure->measure) ||
+                                               order->months.last >= count_first_day(count));
+        key_amount_add(&lines[i].part, part);
+        key_amount_add(&lines[i].whole, whole);
+    }
+    arena_wipe(&read);
+    arena_fini(&read);
+}
+
+static struct paper_cell *add_form_line(struct making *making, const struct group *group,
+                                        const struct report_row *row, const struct figure *figure)
+{
+    bool has_own_name = figure == NULL || !text_is_empty(row->name);
+    const char *name = making_copy(making, has_own_name ? row->name : figure->name);
+    const char *unit = figure != NULL ? figure_unit_words(figure, making->lang) : "";
+    struct paper_cell *numbers = add_line(making, group, name, arena_strdup(making->arena, unit));
+    struct paper_cell *cells = group->table->last->cells;
+    if (row->is_heading) {
+        cells[0] = making_label(
+            arena_printf(making->arena, "%s%s%s", row->code, row->code[0] ? " " : "", name));
+        making_join(cells, group->table->columns_len);
+    } else if (row->code[0] != '\0') {
+        cells[0].text = arena_strdup(making->arena, row->code);
+    }
+    return row->is_heading || figure == NULL ? NULL : numbers;
+}
+
+static void put_form(struct making *making, struct group *group, const struct report *report)
+{
+    struct line_total *lines = arena_array(making->arena, report->rows_len, sizeof *lines);
+    bool has_codes = false;
+    for (size_t i = 0; i < report->rows_len; i++) {
+        has_codes |= report->rows[i].code[0] != '\0';
+    }
+    begin_sheet(making, group, making_copy(making, report->name), has_codes);
+    for (size_t i = 0; i < report->rows_len; i++) {
+        lines[i].cells =
+            add_form_line(making, group, &report->rows[i], find_figure(making, group->rows[0], i));
+    }
+    for (size_t i = 0; i < group->n; i++) {
+        count_station(making, group, i, lines, report->rows_len);
+    }
+    for (size_t i = 0; group->n > 1 && i < report->rows_len; i++) {
+        if (lines[i].cells != NULL) {
+            const struct figure *figure = find_figure(making, group->rows[0], i);
+            struct amount total = figure->share_of[0] != '\0'
+                                      ? amount_divide(figure, lines[i].part, lines[i].whole)
+                                      : lines[i].part;
+            total.attention = ATTENTION_NONE;
+            lines[i].cells[0] =
+                making_amount(making, figure, lines[i].has_gap ? (struct amount){0} : total);
         }
     }
 }
 
-static const char *name_author(struct making *making, const struct key_row *chosen)
+static void put_group(struct making *making, struct group *group)
 {
-    const struct station *station =
-        chosen->station != NULL ? catalogue_find_station(making->catalogue, chosen->station->id)
-                                : NULL;
-    if (station == NULL) {
-        return MT(making, MSG_TREND_STREET);
+    static const enum key_figure usual[] = {
+        KEY_CHECK_INS, KEY_LOANS,   KEY_HAND_OUTS,    KEY_EVENTS, KEY_ATTENDANCE,
+        KEY_FILED,     KEY_SETTLED, KEY_ON_TIME_RATE, KEY_RATED,  KEY_SATISFACTION};
+    const struct report *report = key_report_find(making->catalogue, group->rows[0]->station->id);
+    if (report != NULL) {
+        put_form(making, group, report);
+    } else {
+        begin_sheet(making, group, MT(making, MSG_TREND_REPORT), false);
+        for (size_t i = 0; i < sizeof usual / sizeof usual[0]; i++) {
+            put_key(making, group, usual[i]);
+        }
     }
-    const char *name = making_copy(making, station->name);
-    return chosen->region.grid != NULL
-               ? arena_printf(making->arena, "%s %s", name, text_in(chosen->name, making->lang))
-               : name;
-}
-
-void key_report_make(const struct key_question *question, const struct key_summary *summary,
-                     enum lang lang, struct arena *arena, struct document *out)
-{
-    char made[MINUTE_TEXT_SIZE];
-    struct paper_order order = {.now = question->now, .months = question->months};
-    struct making making = {.order = &order,
-                            .catalogue = store_catalogue(question->store),
-                            .lang = lang,
-                            .arena = arena,
-                            .document = out};
-    const struct key_sums *sums = &summary->chosen.sums;
-    size_t stations = summary->chosen.station == NULL ? summary->rows_len : 0;
-    minute_write(question->now, made);
-    *out = (struct document){.lang = lang,
-                             .author = name_author(&making, &summary->chosen),
-                             .made = MF(&making, MSG_PAPER_MADE, made),
-                             .made_at = question->now};
-    (void)making_sheet_of_months(&making, MT(&making, MSG_TREND_REPORT));
-    put_table(&making, summary, stations);
-    making_note(&making, MT(&making, MSG_TREND_SERVICES_SUM));
-    making_note(&making, MT(&making, MSG_TREND_SERVICES_NOTE));
-    making_note(&making, MT(&making, MSG_TREND_BOOKED_NOTE));
-    if (months_is_week(question->months)) {
-        making_note(&making, MT(&making, MSG_TREND_WEEK_NOTE));
-    }
-    const char *apart =
-        ratings_say_apart(sums->of[KEY_RATED], sums->of[KEY_SATISFIED], lang, arena);
+    struct key_sums total = add_up(group);
+    const char *apart = ratings_say_apart(total.of[KEY_RATED], total.of[KEY_SATISFIED],
+                                          making->lang, making->arena);
     if (apart != NULL) {
-        making_note(&making, apart);
+        making_note(making, apart);
     }
-    if (stations > 0) {
-        making_note(&making, MT(&making, MSG_TREND_TOTAL_NOTE));
+    if (group->n > 1) {
+        making_note(making, MT(making, MSG_TREND_TOTAL_NOTE));
     }
-    making_legend(&making);
+    end_sheet(making, group);
+    if (report != NULL) {
+        form_add_signs(making, report);
+    }
+}
+
+/* ---- the report ---- */
+
+static struct group make_room(struct making *making, const struct key_summary *summary)
+{
+    return (struct group){
+        .rows = arena_array(making->arena, summary->rows_len + 1, sizeof(const struct key_row *))};
+}
+
+static void put_own_form(struct making *making, const struct report *report)
+{
+    const struct paper_order *order = making->order;
+    struct arena read = {0};
+    making->count = count_begin(order->store, order->keys, order->station, order->now, &read);
+    form_add(making, report);
+    making->count = NULL;
+    arena_wipe(&read);
+    arena_fini(&read);
+}
+
+size_t key_report_add(struct making *making, const struct key_summary *summary)
+{
+    const char *station = making->order->station;
+    bool *is_done = arena_array(making->arena, summary->rows_len + 1, sizeof *is_done);
+    size_t sheets = 0;
+    making->document->author = station[0] != '\0'
+                                   ? making_copy(making, summary->rows[0].station->name)
+                                   : MT(making, MSG_TREND_STREET);
+    if (station[0] != '\0' && key_report_find(making->catalogue, station) != NULL) {
+        put_own_form(making, key_report_find(making->catalogue, station));
+        return 1;
+    }
+    for (size_t first = 0; first < summary->rows_len; first++) {
+        struct group group = make_room(making, summary);
+        for (size_t i = first; !(i == first && is_done[i]) && i < summary->rows_len; i++) {
+            if (!is_done[i] && are_alike(making, &summary->rows[first], &summary->rows[i])) {
+                group.rows[group.n++] = &summary->rows[i];
+                is_done[i] = true;
+            }
+        }
+        if (group.n > 0) {
+            put_group(making, &group);
+            struct paper_sheet *sheet = making->document->last;
+            sheet->name = arena_printf(making->arena, "%zu. %s", ++sheets, sheet->title);
+        }
+    }
+    making_title(making, MT(making, MSG_TREND_REPORT),
+                 months_words(making->order->months, making->lang, making->arena));
+    return sheets;
+}
+
+void key_report_add_services(struct making *making, const struct key_summary *summary)
+{
+    struct group group = make_room(making, summary);
+    for (; group.n < summary->rows_len; group.n++) {
+        group.rows[group.n] = &summary->rows[group.n];
+    }
+    begin_sheet(making, &group, MT(making, MSG_TREND_SERVICES), false);
+    put_key(making, &group, KEY_SERVICES);
+    for (size_t i = 0; i < KEY_SERVICE_PARTS; i++) {
+        put_key(making, &group, key_service_parts[i]);
+    }
+    making_note(making, MT(making, MSG_TREND_SERVICES_SUM));
+    making_note(making, MT(making, MSG_TREND_SERVICES_NOTE));
+    end_sheet(making, &group);
 }

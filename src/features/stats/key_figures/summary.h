@@ -1,34 +1,24 @@
-/* The key figures of one period, for a grid, a station or the street: beside the period before,
- * over twelve months, and broken down by grid or by station. */
+/* The key figures of one period, for a station or the street: beside the period before, and over
+ * twelve months. */
 #ifndef FEATURES_STATS_KEY_FIGURES_SUMMARY_H
 #define FEATURES_STATS_KEY_FIGURES_SUMMARY_H
 
 #include "features/stats/key_figures/cache.h"
+#include "features/stats/reports/order.h"
 
 enum { KEY_TREND_MONTHS = 12 };
 
-struct key_question {
-    struct store *store; /* It has a catalogue. */
-    instant now;
-    const char *station; /* one of the catalogue's, or "" for all of them: the street */
-    const char *grid;    /* The whole station is meant unless this is one of its grids. */
-    struct months months;
-};
-
 struct key_row {
-    const struct key_station *station; /* NULL in the street's total */
-    struct region region;
-    struct text name; /* empty for the records that lie in no grid */
-    struct key_sums sums, before;
+    const struct station *station;
+    struct key_station key;
+    struct key_sums sums;
 };
 
 struct key_summary {
-    struct key_row chosen; /* what was asked for */
-    /* The street's stations, or the station's grids, and their total. */
-    struct key_row *rows;
+    struct key_row *rows; /* one for each station that was asked for */
     size_t rows_len;
-    struct key_row total;
-    /* Of what was asked for. The trend ends with the period's last month that has begun. */
+    struct key_sums sums, before; /* of these stations together */
+    /* The trend ends with the period's last month that has begun. */
     struct key_month {
         struct months month;
         struct key_sums sums;
@@ -36,9 +26,10 @@ struct key_summary {
 };
 
 /* Whether any sum of its period is not 0. */
-bool key_row_has_records(const struct key_row *row);
-/* The summary lies in the arena. NULL: a read has failed, and the numbers would be too small. */
-const struct key_summary *
-key_summary_make(struct key_cache *cache, const struct key_question *question, struct arena *arena);
+bool key_summary_has_records(const struct key_summary *summary);
+/* Sums up the order's months at its station, or at all stations if that is "". The store must have
+ * a catalogue. A failed read gives too little, so ask store_failures before and after. */
+const struct key_summary *key_summary_make(struct key_cache *cache, const struct paper_order *order,
+                                           struct arena *arena);
 
 #endif

@@ -202,7 +202,8 @@ static void read_date(struct event_row *out, int year, struct arena *scratch)
     }
 }
 
-/* A bare number is of the unit in its heading; else hours up to 12, and minutes from 25. */
+/* A bare number is of the unit in its heading; else hours up to 12, and minutes from 25. Nobody
+ * knows how many hours a day of an event has, so other units are asked about. */
 static void read_length(struct event_row *out, struct arena *scratch)
 {
     const struct sheet_row *row = out->row;
@@ -215,7 +216,8 @@ static void read_length(struct event_row *out, struct arena *scratch)
     bool is_good = quantity_read(scratch, cell_of(row, EVENT_LENGTH), &length);
     if (length.unit == QUANTITY_BARE) {
         const char *within = heading + strcspn(heading, "(");
-        length.unit = word_has(heading, MSG_SHEET_MINUTES) ? QUANTITY_MINUTES
+        length.unit = word_has(heading, MSG_SHEET_OTHER_LENGTHS) ? QUANTITY_BARE
+                      : word_has(heading, MSG_SHEET_MINUTES)     ? QUANTITY_MINUTES
                       : word_has(within, MSG_SHEET_HOURS) || length.n <= HOURS_AT_MOST
                           ? QUANTITY_HOURS
                       : length.n > 2 * HOURS_AT_MOST ? QUANTITY_MINUTES

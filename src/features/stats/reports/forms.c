@@ -153,6 +153,9 @@ static struct scopes scopes_of(struct making *making, const struct report *repor
         struct scope scope = {making_copy(making, column->name),
                               months_of_span(making->order->months, column->span),
                               making_grid(making, column->grid), 0};
+        if (months_is_week(making->order->months) && column->span == SPAN_YEAR_BEFORE) {
+            continue; /* No week of last year is the same week. */
+        }
         if (column->is_each_grid) {
             add_grids(making, &scopes, scope.months, scope.name);
             continue;
@@ -333,13 +336,19 @@ static bool counts_requests(const struct making *making, const struct report *re
     return false;
 }
 
-enum status form_make(struct making *making)
+void form_add_signs(struct making *making, const struct report *report)
 {
-    const struct report *report =
-        catalogue_find_report(making->catalogue, making->order->station, making->order->id);
-    if (report == NULL) {
-        return ERR_NOT_FOUND;
+    const char **signs = arena_array(making->arena, report->signs_len, sizeof *signs);
+    for (size_t i = 0; i < report->signs_len; i++) {
+        signs[i] = MF(making, MSG_PAPER_SIGN, text_in(report->signs[i], making->lang));
     }
+    if (report->signs_len > 0) {
+        making_words(making, BLOCK_SIGNS, signs, report->signs_len);
+    }
+}
+
+void form_add(struct making *making, const struct report *report)
+{
     making_sheet_of_months(making, making_copy(making, report->name))->line =
         making_copy(making, report->line);
     begin_list(making, false);
@@ -352,17 +361,24 @@ enum status form_make(struct making *making)
     if (has_total(scopes)) {
         making_note(making, MT(making, MSG_PAPER_NOTE_TOTAL));
     }
+    if (months_is_week(making->order->months)) {
+        making_note(making, MT(making, MSG_TREND_WEEK_NOTE));
+    }
     making_legend(making);
-    const char **signs = arena_array(making->arena, report->signs_len, sizeof *signs);
-    for (size_t i = 0; i < report->signs_len; i++) {
-        signs[i] = MF(making, MSG_PAPER_SIGN, text_in(report->signs[i], making->lang));
-    }
-    if (report->signs_len > 0) {
-        making_words(making, BLOCK_SIGNS, signs, report->signs_len);
-    }
+    form_add_signs(making, report);
     if (counts_requests(making, report)) {
         outcomes_append(making);
     }
+}
+
+enum status form_make(struct making *making)
+{
+    const struct report *report =
+        catalogue_find_report(making->catalogue, making->order->station, making->order->id);
+    if (report == NULL) {
+        return ERR_NOT_FOUND;
+    }
+    form_add(making, report);
     return OK;
 }
 

@@ -3,6 +3,22 @@
 #include <assert.h>
 
 #include "base/str.h"
+#include "features/stats/indicators/silence.h"
+
+struct making making_begin(const struct paper_order *order, struct arena *arena,
+                           struct document *document)
+{
+    char made[MINUTE_TEXT_SIZE];
+    minute_write(order->now, made);
+    *document = (struct document){.lang = order->lang,
+                                  .made = text_fmt(arena, order->lang, MSG_PAPER_MADE, made),
+                                  .made_at = order->now};
+    return (struct making){.order = order,
+                           .catalogue = store_catalogue(order->store),
+                           .lang = order->lang,
+                           .arena = arena,
+                           .document = document};
+}
 
 const char *making_copy(struct making *making, struct text text)
 {
@@ -96,8 +112,22 @@ void making_heading(struct making *making, const char *text, const char *remark)
     making_words(making, BLOCK_HEADING, (const char *const[]){text, remark}, 2);
 }
 
+void making_note_silence(struct making *making, const char *station)
+{
+    const struct paper_order *order = making->order;
+    const char *words = silence_say(
+        (struct silence_question){order->store, station, order->months, order->now, making->lang},
+        making->arena);
+    if (words != NULL) {
+        making_note(making, words);
+    }
+}
+
 void making_legend(struct making *making)
 {
+    if (making->order->station[0] != '\0') {
+        making_note_silence(making, making->order->station);
+    }
     if (making->has_attention) {
         making_note(making, MT(making, MSG_PAPER_NOTE_ATTENTION));
     }

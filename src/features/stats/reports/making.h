@@ -26,6 +26,10 @@ struct making {
 #define EM_NUMBER 5.4
 #define EM_NAME 11.0
 
+/* Begins the document, whose author the caller sets. */
+struct making making_begin(const struct paper_order *order, struct arena *arena,
+                           struct document *document);
+
 /* ---- making.c: texts are taken as they are, so content's go through making_copy ---- */
 const char *making_copy(struct making *making, struct text text);
 const char *making_date(struct making *making, day_number day);
@@ -43,7 +47,9 @@ void making_words(struct making *making, enum paper_block_kind kind, const char 
 void making_note(struct making *making, const char *text);
 void making_heading(struct making *making, const char *text, const char *remark);
 struct paper_table *making_table(struct making *making, size_t columns);
-/* The notes that its cells need. */
+/* A note that names the station's silent kiosks and the days that the figures lack, if any. */
+void making_note_silence(struct making *making, const char *station);
+/* That note for the order's station, and the notes that the cells need. */
 void making_legend(struct making *making);
 
 struct paper_cell *making_row(struct making *making, struct paper_table *table);
@@ -63,6 +69,9 @@ void making_join(struct paper_cell *cells, size_t n);
 
 /* ---- each makes one kind; ERR_NOT_FOUND, ERR_LIMIT ---- */
 enum status form_make(struct making *making);
+/* The sheet of form_make, for a form that the caller has found, and its lines to sign on. */
+void form_add(struct making *making, const struct report *report);
+void form_add_signs(struct making *making, const struct report *report);
 enum status overview_make(struct making *making);
 enum status events_make(struct making *making);
 enum status event_make(struct making *making);

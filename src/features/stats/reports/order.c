@@ -65,19 +65,9 @@ enum status paper_make(const struct paper_order *order, struct arena *arena, str
     enum status status = ERR_NOT_FOUND;
     if (station != NULL && paper_kind_has(order->kind, order->format)) {
         struct arena read = {0}; /* counting remembers people, and the document is handed on */
-        struct making making = {
-            .order = order,
-            .catalogue = catalogue,
-            .count = count_begin(order->store, order->keys, order->station, order->now, &read),
-            .lang = order->lang,
-            .arena = arena,
-            .document = out};
-        char made[MINUTE_TEXT_SIZE];
-        minute_write(order->now, made);
-        *out = (struct document){.lang = order->lang,
-                                 .author = making_copy(&making, station->name),
-                                 .made = MF(&making, MSG_PAPER_MADE, made),
-                                 .made_at = order->now};
+        struct making making = making_begin(order, arena, out);
+        making.count = count_begin(order->store, order->keys, order->station, order->now, &read);
+        out->author = making_copy(&making, station->name);
         status = kinds[order->kind].make(&making);
         arena_wipe(&read);
         arena_fini(&read);

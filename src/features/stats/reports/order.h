@@ -10,8 +10,6 @@
 
 /* The first step of the ledger's paths: reports/MONTHS/KIND[/ID]. */
 #define REPORTS_WORD "reports"
-/* The KIND of the list without the summary, to which the summary's own page leads. */
-#define REPORTS_OTHERS "others"
 /* The note on a paper's page that files are made at the counter's PC, which offers them there. */
 #define REPORTS_AT_PC "paper.at_pc"
 

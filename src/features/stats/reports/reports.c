@@ -1,7 +1,7 @@
 /* The ledger of papers. It keeps nothing. Its paths, where MONTHS is a word of
  * features/stats/indicators/months.h:
  *
- *   reports/MONTHS[/others]             what there is, with or without the summary
+ *   reports/MONTHS                      what there is
  *   reports/MONTHS/form/ID[/PART]       a form with its figures; a large one has parts
  *   reports/MONTHS/overview/ID
  *   reports/MONTHS/events, …/coming     what was noted; where the sign-in sheets are
@@ -71,18 +71,19 @@ static void offer_files(struct ledger_call *call)
 
 /* ---- lists ---- */
 
-/* The report of all stations is made by the page of the key figures. */
-static void offer_summary(struct ledger_call *call, const struct paper_order *order)
+/* An overview of residents has little but dashes until a register is loaded. */
+static bool lacks_register(const struct ledger_call *call, const struct overview *overview)
 {
-    ledger_heading(call, LT(call, MSG_PAPER_FORMS));
-    ledger_add(call,
-               (struct outline_part){.kind = OUTLINE_ROW,
-                                     .id = "paper.summary",
-                                     .icon = "chart",
-                                     .label = LT(call, MSG_TREND_REPORT),
-                                     .line = LT(call, MSG_TREND_REPORT_LINE),
-                                     .go = LP(call, LEDGER_TO_WEB "/figures?period=%s&station=",
-                                              months_word(order->months, call->arena))});
+    for (size_t t = 0; t < overview->tables_len; t++) {
+        for (size_t i = 0; i < overview->tables[t].figures.len; i++) {
+            const struct figure *figure = catalogue_find_figure(call->catalogue, call->station,
+                                                                overview->tables[t].figures.ids[i]);
+            if (figure != NULL && figure->measure == MEASURE_RESIDENTS) {
+                return !count_has_register(call->store, call->station);
+            }
+        }
+    }
+    return false;
 }
 
 static bool show_all(struct ledger_call *call, const struct paper_order *order)
@@ -91,11 +92,7 @@ static bool show_all(struct ledger_call *call, const struct paper_order *order)
     ledger_title(call, LT(call, MSG_PAPER_TITLE), months_of(call, order));
     call->page.up = "";
     offer_months(call, order);
-    bool has_summary = call->is_browser && !str_equal(call->args[1], REPORTS_OTHERS);
-    if (has_summary) {
-        offer_summary(call, order);
-    }
-    for (size_t i = 0, n = has_summary; i < catalogue_len(catalogue, CONTENT_REPORT); i++) {
+    for (size_t i = 0, n = 0; i < catalogue_len(catalogue, CONTENT_REPORT); i++) {
         const struct report *report = &catalogue_reports(catalogue)[i];
         if (catalogue_is_for(report->station, call->station)) {
             if (n++ == 0) {
@@ -126,7 +123,7 @@ static bool show_all(struct ledger_call *call, const struct paper_order *order)
                                .line = LT(call, MSG_PAPER_ROWS_LINE)});
     for (size_t i = 0, n = 0; i < catalogue_len(catalogue, CONTENT_OVERVIEW); i++) {
         const struct overview *overview = &catalogue_overviews(catalogue)[i];
-        if (catalogue_is_for(overview->station, call->station)) {
+        if (catalogue_is_for(overview->station, call->station) && !lacks_register(call, overview)) {
             if (n++ == 0) {
                 ledger_heading(call, LT(call, MSG_PAPER_OVERVIEWS));
             }
@@ -314,6 +311,7 @@ static bool show_outcomes(struct ledger_call *call, const struct paper_order *or
     ledger_title(call, LT(call, MSG_OUTCOMES_TITLE), months_of(call, order));
     offer_months(call, order);
     offer_files(call);
+    figures_note_silence(call, order->months);
     figures_put_outcomes(call, order->months);
     return true;
 }
@@ -347,6 +345,7 @@ static bool show_paper(struct ledger_call *call, struct paper_order *order)
         offer_files(call);
     }
     if (order->kind == PAPER_FORM) {
+        figures_note_silence(call, order->months);
         put_form(call, order, &sheet->first->table);
         put_notes(call, sheet);
     } else if (order->kind == PAPER_EVENT) {
@@ -378,10 +377,10 @@ static bool show(struct ledger_call *call)
                                 .months = months_asked(call)};
     call->page.up = LP(call, REPORTS_WORD "/%s", months_word(order.months, call->arena));
     if (id[0] == '\0') {
-        return page[0] == '\0' || str_equal(page, REPORTS_OTHERS) ? show_all(call, &order)
-               : str_equal(page, "events")                        ? show_events(call, &order)
-               : str_equal(page, OUTCOMES_WORD)                   ? show_outcomes(call, &order)
-               : str_equal(page, "coming")                        ? show_coming(call)
+        return page[0] == '\0'                  ? show_all(call, &order)
+               : str_equal(page, "events")      ? show_events(call, &order)
+               : str_equal(page, OUTCOMES_WORD) ? show_outcomes(call, &order)
+               : str_equal(page, "coming")      ? show_coming(call)
                                            : str_equal(page, "rows") && show_figures(call, &order);
     }
     return paper_order_parse(LP(call, "%s/%s", page, id), &order) &&

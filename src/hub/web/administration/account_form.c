@@ -81,7 +81,7 @@ static bool read_fields(const struct turn *turn, const char *fields, struct acco
         wanted->role = (enum member_role)member_role_parse(word);
     }
     take_editing(turn, fields, wanted);
-    return take_grids(turn, wanted->role == MEMBER_WARDEN ? "" : fields, wanted);
+    return take_grids(turn, member_role_is_staff(wanted->role) ? fields : "", wanted);
 }
 
 /* A form that the hub could not store comes back, unless the account has changed since. */
@@ -122,7 +122,7 @@ static void put_roles(const struct turn *turn, struct html *html, const struct a
     }
     enum msg hint = is_own(turn, form) ? MSG_ADMIN_REFUSAL_OWN_ACCOUNT : MSG_ADMIN_ROLE_HINT;
     bool has_hint = form->stored != NULL && form->stored->role != MEMBER_GREETER &&
-                    form->stored->role != MEMBER_WARDEN;
+                    member_role_is_staff(form->stored->role);
     html_write(html, "</div>%s</fieldset>\n",
                html_some(html, "<p class=\"hint\">%s</p>", has_hint ? html_say(html, hint) : NULL));
 }
@@ -203,7 +203,7 @@ static void put_form(const struct turn *turn, struct html *html, const struct ac
         put_station(turn, html, form);
     }
     put_roles(turn, html, form);
-    if (form->stored == NULL || form->stored->role != MEMBER_WARDEN) {
+    if (form->stored == NULL || member_role_is_staff(form->stored->role)) {
         if (!is_own(turn, form)) {
             put_editing(html, form);
         }

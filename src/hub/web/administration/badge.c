@@ -44,7 +44,9 @@ enum counter_next admin_show_renew(struct turn *turn)
         enum msg effect = is_own(turn, &account) ? MSG_ADMIN_RENEW_OWN : MSG_ADMIN_RENEW_EFFECT;
         admin_put_point(&html, "key", text_get(turn->lang, MSG_ADMIN_RENEW_WHEN));
         admin_put_point(&html, "lock", text_get(turn->lang, effect));
-        admin_put_point(&html, "wifioff", text_get(turn->lang, MSG_ADMIN_OFFLINE_KIOSKS));
+        if (member_role_is_staff(account.role)) {
+            admin_put_point(&html, "wifioff", text_get(turn->lang, MSG_ADMIN_OFFLINE_KIOSKS));
+        }
     } else {
         admin_put_point(
             &html, "user",
@@ -97,7 +99,7 @@ enum counter_next admin_show_end(struct turn *turn)
             &html, "<p>%s</p>",
             admin_markup_button(&html, "", admin_review_link(turn, &account, ""), MSG_POSTS_OPEN));
     }
-    if (!is_warden) {
+    if (member_role_is_staff(account.role)) {
         admin_put_point(&html, "wifioff", text_get(turn->lang, MSG_ADMIN_OFFLINE_KIOSKS));
     }
     admin_end_form(turn, &html, text_get(turn->lang, MSG_ADMIN_END_DO), account.station);

@@ -38,7 +38,9 @@ static void put_actions(const struct turn *turn, struct html *html, const struct
     admin_begin_menu(html, account->name);
     admin_put_item(html, page, MSG_ADMIN_CHANGE);
     admin_put_item(html, account_link(turn, "renew", account), MSG_ADMIN_CHANGE_PIN);
-    admin_put_item(html, admin_review_link(turn, account, ""), MSG_POSTS_OPEN);
+    if (account->role != MEMBER_VIEWER) {
+        admin_put_item(html, admin_review_link(turn, account, ""), MSG_POSTS_OPEN);
+    }
     if (linked_phone_list(turn->store, account->id, phones) > 0) {
         admin_put_item(html, arena_printf(turn->arena, "%s#phones", page), MSG_ADMIN_UNLINK);
     }
@@ -67,7 +69,7 @@ static struct markup markup_charge(const struct turn *turn, struct html *html,
     size_t n = 0;
     if (account->station[0] == '\0') {
         names[n++] = text_get(html->lang, MSG_ADMIN_ALL_STATIONS);
-    } else if (account->role == MEMBER_HEAD) {
+    } else if (account->role == MEMBER_HEAD || account->role == MEMBER_VIEWER) {
         names[n++] = text_get(html->lang, MSG_ADMIN_WHOLE_STATION);
     }
     for (const char *at = account->grids; *(at += strspn(at, " ")) != '\0';
@@ -140,7 +142,9 @@ static void put_accounts(const struct turn *turn, struct html *html, const struc
 {
     static const enum msg columns[] = {MSG_ADMIN_NAME, MSG_ADMIN_ROLE, MSG_ADMIN_CHARGE,
                                        MSG_ADMIN_USED};
-    static const enum member_role order[] = {MEMBER_HEAD, MEMBER_OFFICER, MEMBER_GREETER};
+    static const enum member_role order[] = {MEMBER_HEAD, MEMBER_OFFICER, MEMBER_GREETER,
+                                             MEMBER_VIEWER};
+    enum { ROLES = sizeof order / sizeof order[0] };
     const char *title = text_get(html->lang, MSG_ADMIN_COLLEAGUES);
     struct markup roles = admin_markup_link(
         html, admin_link(turn, ADMIN_ROOT "/roles", admin_station(turn)), MSG_ADMIN_ROLES);
@@ -158,10 +162,10 @@ static void put_accounts(const struct turn *turn, struct html *html, const struc
         }
     }
     /* The station's own staff come first, by role, and then those of all stations. */
-    for (size_t group = 0; group < 2 * (size_t)MEMBER_STAFF_ROLES; group++) {
+    for (size_t group = 0; group < 2 * (size_t)ROLES; group++) {
         for (size_t i = 0; i < n; i++) {
-            if (accounts[i].is_active && accounts[i].role == order[group % MEMBER_STAFF_ROLES] &&
-                (accounts[i].station[0] == '\0') == (group >= MEMBER_STAFF_ROLES)) {
+            if (accounts[i].is_active && accounts[i].role == order[group % ROLES] &&
+                (accounts[i].station[0] == '\0') == (group >= ROLES)) {
                 put_account(turn, html, &accounts[i]);
             }
         }
@@ -210,10 +214,11 @@ enum counter_next admin_show_overview(struct turn *turn)
         return COUNTER_ANSWERS;
     }
     const char *station = admin_station(turn);
-    size_t room = member_list(turn->store, station, NULL, 0);
-    struct member *accounts = arena_array(turn->arena, room, sizeof *accounts);
-    size_t n = member_list(turn->store, station, accounts, room);
-    n = n < room ? n : room;
+    struct member *accounts = NULL;
+    size_t n = member_list_all(turn->store, station, turn->arena, &accounts);
+    while (n > 0 && accounts[n - 1].role == MEMBER_WARDEN) {
+        n--; /* Wardens have a card of their own. */
+    }
     turn->query = admin_link(turn, "", station);
     frame_begin(turn, &html, NULL, "admin");
     size_t kiosks_len = kiosk_list(turn->store, station, html.now, turn->arena, &kiosks);

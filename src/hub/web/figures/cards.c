@@ -18,21 +18,21 @@ static const struct card {
 static struct markup markup_before(const struct figures_page *page, enum key_figure key)
 {
     struct html *html = page->html;
-    const struct key_row *row = &page->summary->chosen;
-    struct amount now = key_amount(NULL, &row->sums, key);
-    struct amount before = key_amount(NULL, &row->before, key);
+    const struct key_summary *summary = page->summary;
+    struct amount now = key_amount(NULL, &summary->sums, key);
+    struct amount before = key_amount(NULL, &summary->before, key);
     bool has_fallen = key >= KEY_SUMS && now.is_known && before.is_known &&
                       before.n - now.n >= NOTABLE_FALL_PERMILLE;
     const char *fell = has_fallen ? html_say(html, MSG_TREND_FELL) : NULL;
     return html_format(html, "<span class=\"small before\">%s%s %s</span>",
                        html_some(html, "<b class=\"red\">%s</b> ", fell), figures_before_word(page),
-                       figures_number(page, &row->before, key));
+                       figures_number(page, &summary->before, key));
 }
 
 static const char *describe_base(const struct figures_page *page, const struct card *card)
 {
     const struct html *html = page->html;
-    const struct key_sums *sums = &page->summary->chosen.sums;
+    const struct key_sums *sums = &page->summary->sums;
     const char *numbers[] = {figures_number(page, sums, card->first),
                              figures_number(page, sums, card->second)};
     if (!sums->of[card->first].is_known) {
@@ -51,25 +51,25 @@ static const char *describe_base(const struct figures_page *page, const struct c
 static void put_card(const struct figures_page *page, const struct card *card)
 {
     struct html *html = page->html;
-    const struct key_row *row = &page->summary->chosen;
+    const struct key_summary *summary = page->summary;
     const char *name = figures_name(page, card->key);
-    const char *link = figures_detail_link(page, row, card->key);
+    const char *link = figures_detail_link(page, card->key);
     struct markup title =
         link != NULL ? html_format(html, "<a class=\"open\" href=\"%s\">%s</a>", link, name)
                      : html_format(html, "%s", name);
     html_card_begin(html, (struct web_card){.classes = "figure"});
     html_write(
         html, "<h2>%s</h2><p><span class=\"number\">%s</span> %s</p><p class=\"small base\">%s</p>",
-        title, figures_number(page, &row->sums, card->key), markup_before(page, card->key),
+        title, figures_number(page, &summary->sums, card->key), markup_before(page, card->key),
         describe_base(page, card));
     figures_put_trend(page, card->key, name);
     html_card_end(html);
 }
 
-static void put_services(const struct figures_page *page)
+void figures_put_services(const struct figures_page *page)
 {
     struct html *html = page->html;
-    const struct key_sums *sums = &page->summary->chosen.sums;
+    const struct key_sums *sums = &page->summary->sums;
     html_card_begin(html, (struct web_card){.id = "services", .classes = "services"});
     html_write(html, "<div><h2>%s</h2><p><span class=\"number\">%s</span> %s</p></div><dl>",
                figures_name(page, KEY_SERVICES), figures_number(page, sums, KEY_SERVICES),
@@ -86,7 +86,6 @@ static void put_services(const struct figures_page *page)
 
 void figures_put_cards(const struct figures_page *page)
 {
-    put_services(page);
     html_write(page->html, "<div class=\"cols four\">\n");
     for (size_t i = 0; i < sizeof cards / sizeof cards[0]; i++) {
         put_card(page, &cards[i]);

@@ -4,8 +4,7 @@
 
 enum { LAST = KEY_TREND_MONTHS - 1 };
 enum { TREND_TOP = 6, TREND_BASE = 52, TREND_TEXT = 69, TREND_HEIGHT = 73 };
-enum { BARS_TOP = 22, BARS_BASE = 242, BARS_TEXT = 262, BARS_HEIGHT = 272, BARS_LINES = 4 };
-enum { WHOLE_PERMILLE = 1000, RATE_STEP_PERMILLE = 100, SHORT_NUMBER_MAX = 99 };
+enum { WHOLE_PERMILLE = 1000, RATE_STEP_PERMILLE = 100 };
 
 /* Maps amounts from `low` to `high` onto the pixels from `base` up to `top`. */
 struct scale {
@@ -24,8 +23,6 @@ static const char *percent(struct html *html, int tenths)
 {
     return arena_printf(html->arena, "%d.%d%%", tenths / 10, tenths % 10);
 }
-
-/* ---- a line ---- */
 
 /* Counts begin at 0. Rates end at 100 %, and begin a step or two below the lowest. */
 static struct scale scale_trend(const struct amount *amounts, enum key_figure key)
@@ -99,116 +96,4 @@ void figures_put_trend(const struct figures_page *page, enum key_figure key, con
         html,
         "<text y=\"%d\">%s</text><text x=\"100%%\" y=\"%d\" text-anchor=\"end\">%s</text></svg>",
         TREND_TEXT, first, TREND_TEXT, figures_month_word(page, page->summary->trend[LAST].month));
-}
-
-/* ---- bars ---- */
-
-/* From the bottom to the top. */
-static const struct {
-    const char *class;
-    enum msg name;
-} layers[] = {{"in-time", MSG_TREND_IN_TIME},
-              {"too-late", MSG_TREND_LATE_POSTPONED},
-              {"undone", MSG_TREND_LATE_OTHER}};
-
-enum { LAYERS = sizeof layers / sizeof layers[0] };
-
-/* The smallest of 1, 2, 5, 10, 20 … that needs no more lines than the chart has. */
-static int64_t choose_step(int64_t most)
-{
-    static const int firsts[] = {1, 2, 5};
-    int64_t power = 1;
-    size_t i = 0;
-    while (most / (firsts[i] * power) > BARS_LINES) {
-        i = (i + 1) % (sizeof firsts / sizeof firsts[0]);
-        power *= i == 0 ? 10 : 1;
-    }
-    return firsts[i] * power;
-}
-
-static void put_axis(struct html *html, struct scale scale)
-{
-    int64_t step = choose_step(scale.high);
-    for (int64_t n = 0; n <= scale.high; n += step) {
-        int y = scale_y(scale, n);
-        html_write(html,
-                   "<line class=\"%s\" x2=\"100%%\" y1=\"%d.5\" y2=\"%d.5\"/>"
-                   "<text x=\"-6\" y=\"%d\" text-anchor=\"end\">%d</text>",
-                   n == 0 ? "axis" : "grid", y, y, y + 5, n);
-    }
-}
-
-static void put_bar(const struct figures_page *page, int index, struct scale scale, bool are_short)
-{
-    enum { WIDTH = 52 };
-    struct html *html = page->html;
-    const struct key_month *month = &page->summary->trend[index];
-    const struct amount *of = month->sums.of;
-    int64_t tops[LAYERS] = {of[KEY_IN_TIME].n, of[KEY_IN_TIME].n + of[KEY_DELAYED].n,
-                            of[KEY_DUE].n};
-    int middle = (2 * index + 1) * WHOLE_PERMILLE / (2 * KEY_TREND_MONTHS), y = scale.base;
-    /* A narrow chart has room for only every second month's name, and its number if long. */
-    html_write(html, "<g%a>",
-               html_attribute(html, "class", (LAST - index) % 2 != 0 ? "between" : NULL));
-    for (size_t i = 0; i < LAYERS; i++) {
-        int top = scale_y(scale, tops[i]);
-        if (tops[i] > (i > 0 ? tops[i - 1] : 0)) {
-            top = top < y ? top : y - 1;
-            html_write(html, "<rect class=\"%s\" x=\"%s\" y=\"%d\" width=\"%s\" height=\"%d\"/>",
-                       layers[i].class, percent(html, middle - WIDTH / 2), top,
-                       percent(html, WIDTH), y - top);
-            y = top;
-        }
-    }
-    if (of[KEY_LATE].n > 0) {
-        html_write(html, "<text class=\"late%s\" x=\"%s\" y=\"%d\">%d</text>",
-                   are_short ? " short" : "", percent(html, middle), y - 6, of[KEY_LATE].n);
-    }
-    html_write(html, "<text%a x=\"%s\" y=\"%d\">%s</text></g>\n",
-               html_attribute(html, "class", index == LAST ? "strong" : NULL),
-               percent(html, middle), BARS_TEXT, figures_month_word(page, month->month));
-}
-
-static struct markup markup_legend(struct html *html)
-{
-    size_t mark = html_mark(html);
-    for (size_t i = 0; i < LAYERS; i++) {
-        html_write(
-            html,
-            "<span class=\"whole\"><svg class=\"key\" viewBox=\"0 0 12 12\" aria-hidden=\"true\">"
-            "<rect class=\"%s\" x=\".5\" y=\".5\" width=\"11\" height=\"11\" rx=\"2\"/></svg>%s</span>",
-            layers[i].class, html_say(html, layers[i].name));
-    }
-    return html_format(html, "<p class=\"small line end\">%s</p>", html_cut(html, mark));
-}
-
-void figures_put_bars(const struct figures_page *page)
-{
-    struct html *html = page->html;
-    int64_t most = 0, most_late = 0;
-    for (int i = 0; i < KEY_TREND_MONTHS; i++) {
-        const struct amount *of = page->summary->trend[i].sums.of;
-        most = of[KEY_DUE].n > most ? of[KEY_DUE].n : most;
-        most_late = of[KEY_LATE].n > most_late ? of[KEY_LATE].n : most_late;
-    }
-    html_card_begin(html,
-                    (struct web_card){html_say(html, MSG_TREND_BARS), .classes = "bars",
-                                      .beside = most == 0 ? MARKUP("") : markup_legend(html)});
-    if (most == 0) {
-        html_write(html, "<p class=\"body muted\">%s</p>", html_say(html, MSG_TREND_BARS_NONE));
-        html_card_end(html);
-        return;
-    }
-    struct scale scale = {0, most, BARS_BASE, BARS_TOP};
-    html_write(html,
-               "<div class=\"body\"><div class=\"plot\">"
-               "<svg class=\"chart\" height=\"%d\" role=\"img\" aria-label=\"%s\">\n",
-               BARS_HEIGHT, html_say(html, MSG_TREND_BARS_LABEL));
-    put_axis(html, scale);
-    for (int i = 0; i < KEY_TREND_MONTHS; i++) {
-        put_bar(page, i, scale, most_late <= SHORT_NUMBER_MAX);
-    }
-    html_write(html, "</svg></div><p class=\"small\">%s</p></div>",
-               html_say(html, MSG_TREND_BARS_NOTE));
-    html_card_end(html);
 }

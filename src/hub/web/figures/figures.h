@@ -1,13 +1,15 @@
-/* 数据和报表: the key figures of a grid, a station or the street, with their trends.
- * features/stats/key_figures has the numbers and the right to see them. */
+/* 数据和报表: the report of a station or of the street, as a page and as a file, with the trends of
+ * the key figures. features/stats/key_figures has the numbers and the right to see them. */
 #ifndef HUB_WEB_FIGURES_FIGURES_H
 #define HUB_WEB_FIGURES_FIGURES_H
 
 #include "hub/web/counter_private.h"
 
-/* The query may have `period` (features/stats/indicators/months.h), `station` and `grid`. */
+/* The query may have `period` (features/stats/indicators/months.h) and `station`. */
 turn_handler figures_show;
-/* The same choice as an Excel file for the street office. */
+/* The same as /figures.xlsx or /figures.pdf. */
 turn_handler figures_export;
+/* Leads to the page, which is a viewer's first. */
+turn_handler figures_go;
 
 #endif

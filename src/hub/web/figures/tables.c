@@ -1,156 +1,99 @@
-/* The tables of grids, stations and months. */
-#include "features/stats/indicators/total_name.h"
+/* The report's sheets, and the table of the months. */
 #include "hub/web/figures/view.h"
 
-/* In the place of a key figure: the requests that are overdue now. */
-#define OVERDUE_NOW KEY_FIGURES
-
-struct table {
-    const char *classes, *caption;
-    enum msg first; /* the name of the first column */
-    const enum key_figure *columns;
-    size_t n;
-};
-
-#define COLUMNS(list) (list), sizeof(list) / sizeof((list)[0])
-
-static const enum key_figure grid_columns[] = {KEY_DUE, KEY_LATE, KEY_ON_TIME_RATE};
-
-static const enum key_figure station_columns[] = {
-    KEY_SERVICES, KEY_CHECK_INS, KEY_LOANS,        KEY_HAND_OUTS,    KEY_EVENTS, KEY_ATTENDANCE,
-    KEY_FILED,    KEY_SETTLED,   KEY_ON_TIME_RATE, KEY_SATISFACTION, OVERDUE_NOW};
-
-static const enum key_figure month_columns[] = {
-    KEY_FILED,        KEY_DUE,   KEY_IN_TIME,      KEY_LATE,       KEY_DELAYED,
-    KEY_ON_TIME_RATE, KEY_RATED, KEY_SATISFACTION, KEY_ATTENDANCE, KEY_SERVICES};
-
-static const char *name_column(const struct figures_page *page, enum key_figure key)
-{
-    return key == OVERDUE_NOW ? text_get(page->html->lang, MSG_TREND_OVERDUE_NOW)
-                              : figures_name(page, key);
-}
-
-static void begin_table(const struct figures_page *page, const struct table *table)
+static void put_cell(const struct figures_page *page, const struct paper_cell *cell)
 {
     struct html *html = page->html;
-    size_t mark = html_mark(html);
-    for (size_t i = 0; i < table->n; i++) {
-        html_write(html, "%s", markup_column(html, "right", name_column(page, table->columns[i])));
+    struct markup number = html_format(html, "%s%s", cell->text != NULL ? cell->text : "",
+                                       cell->is_supplemented ? "*" : "");
+    if (cell->opens != NULL && page->has_links && !months_is_week(page->months)) {
+        number = html_format(html, "<a href=\"%s\">%s</a>",
+                             figures_ledger_link(page, page->station->id, cell->opens), number);
     }
-    html_table_begin(html, (struct web_table){table->classes, table->caption, &table->first, 1,
-                                              html_cut(html, mark)});
+    html_write(html, "<td class=\"right\">%s</td>", number);
 }
 
-static void put_cell(const struct figures_page *page, enum key_figure key,
-                     const struct key_row *row)
+/* Writes the cell at `column`, and returns over how many columns it reaches. */
+static size_t put_heading(struct html *html, const struct paper_table *table,
+                          const struct paper_row *row, size_t column, bool is_head)
 {
-    struct html *html = page->html;
-    struct markup number;
-    if (key == OVERDUE_NOW) {
-        size_t n = figures_find_overdue(page, row).n;
-        number = n > 0 ? html_format(html, "<a href=\"%s\"><b class=\"red\">%d</b></a>",
-                                     figures_overdue_link(page, row), n)
-                       : MARKUP("0");
+    const char *text = row->cells[column].text;
+    size_t span = 1;
+    while (column + span < table->columns_len && row->cells[column + span].is_joined) {
+        span++;
+    }
+    const char *classes = column >= table->head_columns ? "right" : span > 1 ? "part" : NULL;
+    if (text == NULL || text[0] == '\0') {
+        html_write(html, "<td colspan=\"%d\"></td>", span);
     } else {
-        bool has_late = key == KEY_LATE && row->sums.of[KEY_LATE].n > 0;
-        number =
-            figures_markup_link(html, has_late ? figures_detail_link(page, row, KEY_LATE) : NULL,
-                                figures_markup_number(page, row->station, &row->sums, key));
+        html_write(html, "<th scope=\"%s\" colspan=\"%d\"%a>%s</th>", is_head ? "col" : "row", span,
+                   html_attribute(html, "class", classes), text);
     }
-    html_write(html, "<td class=\"right\" data-label=\"%s\">%s</td>", name_column(page, key),
-               number);
+    return span;
 }
 
-/* `link` may be NULL. */
-static void put_row(const struct figures_page *page, const struct table *table, const char *name,
-                    const char *link, const struct key_row *row)
+void figures_put_sheet(const struct figures_page *page, const struct paper_sheet *sheet,
+                       struct markup beside)
 {
     struct html *html = page->html;
-    html_write(html, "<tr><th scope=\"row\">%s</th>",
-               figures_markup_link(html, link, html_format(html, "%s", name)));
-    for (size_t i = 0; i < table->n; i++) {
-        put_cell(page, table->columns[i], row);
+    const struct paper_table *table = &sheet->first->table;
+    size_t n = 0;
+    html_card_begin(html, (struct web_card){sheet->title, .classes = "report", .beside = beside});
+    html_write(html,
+               "<div class=\"wide\" role=\"group\" tabindex=\"0\" aria-label=\"%s\">"
+               "<table class=\"table\"><caption class=\"unseen\">%s</caption><thead>",
+               sheet->title, sheet->right);
+    for (const struct paper_row *row = table->first; row != NULL; row = row->next, n++) {
+        html_write(html, "%s<tr>", n == table->head_rows ? MARKUP("</thead><tbody>") : MARKUP(""));
+        for (size_t i = 0; i < table->columns_len;) {
+            if (n < table->head_rows || i < table->head_columns) {
+                i += put_heading(html, table, row, i, n < table->head_rows);
+            } else {
+                put_cell(page, &row->cells[i++]);
+            }
+        }
+        html_write(html, "</tr>\n");
     }
-    html_write(html, "</tr>\n");
-}
-
-/* The address of this page for the row's station or grid. NULL: the row lies in no grid. */
-static const char *link_row(const struct figures_page *page, const struct key_row *row)
-{
-    struct arena *arena = page->html->arena;
-    const char *grid = row->region.grid;
-    const char *link =
-        arena_printf(arena, COUNTER_ROOT "/figures?period=%s", months_word(page->months, arena));
-    if (page->names_station) {
-        link = arena_printf(arena, "%s&station=%s", link, row->station->id);
+    html_write(html, "</tbody></table></div>");
+    size_t mark = html_mark(html);
+    for (const struct paper_block *block = sheet->first; block != NULL; block = block->next) {
+        if (block->kind == BLOCK_NOTE) {
+            html_write(html, "<p class=\"small\">%s</p>", block->words[0]);
+        }
     }
-    return grid == NULL      ? link
-           : grid[0] == '\0' ? NULL
-                             : arena_printf(arena, "%s&grid=%s", link, grid);
-}
-
-static void put_breakdown(const struct figures_page *page, const struct table *table,
-                          enum msg total)
-{
-    struct html *html = page->html;
-    const struct key_summary *summary = page->summary;
-    const char *link = figures_detail_link(page, &summary->total, KEY_ON_TIME_RATE);
-    struct markup definition =
-        html_some(html, "<a href=\"%s\">%s</a>", link, html_say(html, MSG_FIGURES_DEFINITION));
-    html_card_begin(html, (struct web_card){table->caption, .beside = definition});
-    begin_table(page, table);
-    for (const struct key_row *row = summary->rows; row < summary->rows + summary->rows_len;
-         row++) {
-        link = link_row(page, row);
-        put_row(page, table,
-                link != NULL ? text_in(row->name, html->lang)
-                             : text_get(html->lang, MSG_FIGURES_NO_GRID),
-                link, row);
-    }
-    html_write(html, "</tbody><tfoot>");
-    put_row(page, table, text_get(html->lang, total), NULL, &summary->total);
-    const char *note = summary->total.station == NULL ? html_say(html, MSG_TREND_TOTAL_NOTE) : NULL;
-    html_write(html, "</tfoot></table><footer><p class=\"small\">%s<br>%s</p>%s</footer>",
-               html_say(html, MSG_TREND_RATE_NOTE), html_say(html, MSG_TREND_POSTPONED_NOTE),
-               html_some(html, "<p class=\"small\">%s</p>", note));
+    html_write(html, "%s", html_some(html, "<footer>%s</footer>", html_cut(html, mark)));
     html_card_end(html);
-}
-
-static const char *name_breakdown(const struct figures_page *page, enum msg title)
-{
-    const struct html *html = page->html;
-    return text_fmt(html->arena, html->lang, title,
-                    months_words(page->months, html->lang, html->arena));
-}
-
-void figures_put_grids(const struct figures_page *page)
-{
-    struct table table = {"grids", name_breakdown(page, MSG_TREND_BY_GRID), MSG_TREND_GRID,
-                          COLUMNS(grid_columns)};
-    put_breakdown(page, &table, total_name_choose(page->summary->total.station->grids));
-}
-
-void figures_put_stations(const struct figures_page *page)
-{
-    struct table table = {"stations labelled", name_breakdown(page, MSG_TREND_BY_STATION),
-                          MSG_TREND_STATION, COLUMNS(station_columns)};
-    put_breakdown(page, &table, MSG_TREND_STREET);
 }
 
 void figures_put_months(const struct figures_page *page)
 {
+    static const enum key_figure columns[] = {
+        KEY_FILED,        KEY_DUE,   KEY_IN_TIME,      KEY_LATE,       KEY_DELAYED,
+        KEY_ON_TIME_RATE, KEY_RATED, KEY_SATISFACTION, KEY_ATTENDANCE, KEY_SERVICES};
+    enum { COLUMNS = sizeof columns / sizeof columns[0] };
     struct html *html = page->html;
-    struct table table = {"months labelled", text_get(html->lang, MSG_TREND_MONTHS),
-                          MSG_TREND_MONTH, COLUMNS(month_columns)};
+    const char *title = html_say(html, MSG_TREND_MONTHS);
     html_write(
         html,
         "<details class=\"card fold\" id=\"months\"><summary><b class=\"grow\">%s</b>%s</summary>",
-        table.caption, markup_icon_as(html, "down", "i caret"));
-    begin_table(page, &table);
+        title, markup_icon_as(html, "down", "i caret"));
+    size_t mark = html_mark(html);
+    for (size_t i = 0; i < COLUMNS; i++) {
+        html_write(html, "%s", markup_column(html, "right", figures_name(page, columns[i])));
+    }
+    html_table_begin(html,
+                     (struct web_table){"months labelled", title, &(enum msg){MSG_TREND_MONTH}, 1,
+                                        html_cut(html, mark)});
     for (int i = 0; i < KEY_TREND_MONTHS; i++) {
         const struct key_month *month = &page->summary->trend[i];
-        put_row(page, &table, months_words(month->month, html->lang, html->arena), NULL,
-                &(struct key_row){.sums = month->sums});
+        html_write(html, "<tr><th scope=\"row\">%s</th>",
+                   months_words(month->month, html->lang, html->arena));
+        for (size_t k = 0; k < COLUMNS; k++) {
+            html_write(html, "<td class=\"right\" data-label=\"%s\">%s</td>",
+                       figures_name(page, columns[k]),
+                       figures_number(page, &month->sums, columns[k]));
+        }
+        html_write(html, "</tr>\n");
     }
     html_table_end(html);
     html_write(html, "</details>\n");

@@ -176,7 +176,7 @@ enum counter_next login_show_link(struct turn *turn)
     struct html html;
     char member[CONTENT_ID_SIZE];
     if (!identity_find_offer(turn->counter, turn->request->path, member, NULL)) {
-        bool is_staff = turn->found == SESSION_IN && turn->member.role != MEMBER_WARDEN;
+        bool is_staff = turn->found == SESSION_IN && member_role_is_staff(turn->member.role);
         return turn_go(turn, is_staff ? COUNTER_LINK : "?why=link_over");
     }
     begin_card(turn, &html, "phone", text_get(turn->lang, MSG_LINK_THIS_PHONE), MSG_LINK_CONFIRM);

@@ -230,7 +230,7 @@ static void finish_sign_in(struct counter_job *job, bool is_stored, struct arena
     if (why == NULL) {
         begin_login(job, arena, answer);
         page = job->login.way == LOGIN_BY_LINK ? COUNTER_ROOT COUNTER_LINK : page;
-        counter_redirect(answer, job->member.role == MEMBER_WARDEN ? COUNTER_ROOT : page);
+        counter_redirect(answer, member_role_is_staff(job->member.role) ? page : COUNTER_ROOT);
         return;
     }
     if (job->login.way == LOGIN_BY_LINK && job->status == ERR_AUTH) {

@@ -52,7 +52,7 @@ static void answer_page(struct turn *turn, const char *name, const char *link)
     html_submit(&html, html_say(&html, MSG_CRASH_RETRY), "little");
     html_write(&html, "</div><p>");
     html_button(&html, (struct web_button){html_say(&html, MSG_CRASH_OTHER_PAGES),
-                                           .href = turn->member.role == MEMBER_WARDEN ||
+                                           .href = !member_role_is_staff(turn->member.role) ||
                                                            str_equal(link, "/more")
                                                        ? COUNTER_ROOT
                                                        : COUNTER_ROOT "/more"});

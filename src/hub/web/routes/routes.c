@@ -167,6 +167,7 @@ static const struct route {
     /* Figures */
     {"/figures", figures_show, NULL, NAV_FIGURES, 0},
     {"/figures.xlsx", figures_export, NULL, NAV_FIGURES, 0},
+    {"/figures.pdf", figures_export, NULL, NAV_FIGURES, 0},
 
     /* The content editor */
     {COUNTER_CONTENT, programmes_show_list, NULL, NAV_CONTENT, 0},
@@ -238,6 +239,18 @@ static const struct route warden_routes[] = {
     {COUNTER_LINK "/*", login_show_link, login_take_link, NAV_NONE, ROUTE_NO_DRAFT},
 };
 
+/* The same for a viewer. None of these pages shows a record or leads to one. */
+static const struct route viewer_routes[] = {
+    {"", figures_go, NULL, NAV_NONE, 0},
+    {"/", figures_go, NULL, NAV_NONE, 0},
+    {"/figures", figures_show, NULL, NAV_NONE, 0},
+    {"/figures.xlsx", figures_export, NULL, NAV_NONE, 0},
+    {"/figures.pdf", figures_export, NULL, NAV_NONE, 0},
+    {PAUSED_RETRY, NULL, paused_take_retry, NAV_NONE, ROUTE_NO_DRAFT},
+    {"/in", NULL, login_take_sign_in, NAV_NONE, ROUTE_NO_DRAFT},
+    {"/out", NULL, login_take_sign_out, NAV_NONE, ROUTE_NO_DRAFT},
+};
+
 /* Sets turn->rest. NULL: there is no such address. */
 static const struct route *find_route(struct turn *turn, const struct route *table, size_t n)
 {
@@ -300,10 +313,12 @@ static enum counter_next take_form(struct turn *turn, const struct route *route)
     return may_run ? route->take(turn) : send_to_sign_in(turn);
 }
 
-static enum counter_next dispatch_warden(struct turn *turn)
+static enum counter_next dispatch_outsider(struct turn *turn)
 {
     const struct route *route =
-        find_route(turn, warden_routes, sizeof warden_routes / sizeof warden_routes[0]);
+        turn->member.role == MEMBER_WARDEN
+            ? find_route(turn, warden_routes, sizeof warden_routes / sizeof warden_routes[0])
+            : find_route(turn, viewer_routes, sizeof viewer_routes / sizeof viewer_routes[0]);
     if (route == NULL) {
         counter_refuse(turn, 403, MSG_WARDEN_NOT_YOURS);
         return COUNTER_ANSWERS;
@@ -342,8 +357,8 @@ static enum counter_next dispatch(struct turn *turn)
 {
     counter_find_place(turn);
     station_follow_request(turn);
-    if (turn->found == SESSION_IN && turn->member.role == MEMBER_WARDEN) {
-        return dispatch_warden(turn);
+    if (turn->found == SESSION_IN && !member_role_is_staff(turn->member.role)) {
+        return dispatch_outsider(turn);
     }
     if (turn->request->form != NULL && str_starts(turn->request->path, WARDEN_ROOT "/")) {
         return turn_go(turn, "?why=unsent"); /* The login has ended while the page was open. */

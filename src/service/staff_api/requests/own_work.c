@@ -9,6 +9,7 @@
 #include "core/staff/member.h"
 #include "core/store/records/retired.h"
 #include "features/care/measure_sql.h"
+#include "features/stats/indicators/count.h"
 #include "lib/db/db.h"
 #include "lib/db/rehearsal.h"
 
@@ -16,10 +17,9 @@
 #define IS_HERS                                                                                    \
     "o.n > ?4 AND o.judged_at >= ?2 AND o.judged_at < ?3 AND o.code = 'accepted'"                  \
     " AND (o.helper = ?1 OR (o.body ->> 'by') = ?1)"
-#define COLUMNS                                                                                    \
-    "SELECT r.ticket, r.kind, coalesce(r.rating, 0), o.kind, o.judged_at, o.body ->> 'found' FROM op o"
+#define COLUMNS "SELECT r.ticket, r.kind, o.kind, o.judged_at, o.body ->> 'found' FROM op o"
 
-enum { AT_TICKET, AT_KIND, AT_RATING, AT_OP_KIND, AT_TIME, AT_FOUND };
+enum { AT_TICKET, AT_KIND, AT_OP_KIND, AT_TIME, AT_FOUND };
 
 bool own_work_may_read(const struct member *reader, const struct member *worker)
 {
@@ -54,7 +54,6 @@ static enum own_action find_action(struct query *row)
 struct worked {
     struct own_row row;
     const char *kind;
-    bool is_unhappy;
 };
 
 static size_t list_worked(const struct request_reader *reader, struct query *row,
@@ -64,11 +63,9 @@ static size_t list_worked(const struct request_reader *reader, struct query *row
     struct worked one = {.row.ticket = ""};
     while (query_next(row)) {
         if (!str_equal(one.row.ticket, query_text(row, AT_TICKET))) {
-            int64_t rating = query_int(row, AT_RATING);
             one = (struct worked){.row.ticket =
                                       arena_strdup(reader->arena, query_text(row, AT_TICKET)),
-                                  .kind = arena_strdup(reader->arena, query_text(row, AT_KIND)),
-                                  .is_unhappy = rating > 0 && rating <= BAD_RATING_MAX};
+                                  .kind = arena_strdup(reader->arena, query_text(row, AT_KIND))};
             buf_append(&all, &one, sizeof one);
         }
         one.row.at = query_int(row, AT_TIME);
@@ -106,13 +103,45 @@ static void add_up(const struct request_reader *reader, const struct worked *one
     for (int action = 0; action < OWN_ACTIONS; action++) {
         work->counts[action] += one->row.actions >> action & 1U;
     }
-    work->unhappy += one->is_unhappy && (one->row.actions >> OWN_DONE & 1U) != 0;
     if (retired_is_discreet(reader->store, true, one->kind)) {
         work->discreet++;
     } else {
         work->rows[work->n] = one->row;
         work->rows[work->n++].is_readable = may_open(reader, one->row.ticket);
     }
+}
+
+/* A reopened request has several completions, and a rating is about only one of them. */
+static bool is_about(struct db *db, const struct counted_rating *rating, const char *worker)
+{
+    return db_int(db, 0,
+                  "SELECT 1 FROM op o WHERE o.n = (SELECT max(e.turn) / 1024 FROM ticket_event e"
+                  " WHERE e.ticket = ?1 AND e.kind = 'done' AND e.at <= ?2)"
+                  " AND (o.helper = ?3 OR (o.body ->> 'by') = ?3)",
+                  "sis", rating->lead, rating->completed_at, worker) != 0;
+}
+
+/* Counts the requests with a bad rating of her work, among the ratings that the figures count. */
+static int64_t count_unhappy(struct store *store, const char *worker, instant from, instant until)
+{
+    const struct catalogue *catalogue = store_catalogue(store);
+    struct buf listed = {0};
+    size_t n = 0;
+    for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
+        count_list_ratings(store, catalogue->stations[i].id, from, until, &listed);
+    }
+    struct counted_rating *all = (struct counted_rating *)listed.data;
+    for (size_t i = 0; i < listed.len / sizeof *all; i++) {
+        bool is_new = all[i].stars <= BAD_RATING_MAX;
+        for (size_t k = 0; is_new && k < n; k++) {
+            is_new = !str_equal(all[k].lead, all[i].lead);
+        }
+        if (is_new && is_about(store_db(store), &all[i], worker)) {
+            all[n++] = all[i];
+        }
+    }
+    buf_fini(&listed);
+    return (int64_t)n;
 }
 
 struct own_work own_work_read(const struct request_reader *reader, const char *worker, instant from,
@@ -134,7 +163,7 @@ struct own_work own_work_read(const struct request_reader *reader, const char *w
             " CROSS JOIN request r ON r.op = o.n WHERE o.kind = 'care_wish' AND " IS_HERS
             " UNION ALL " COLUMNS
             " CROSS JOIN ticket_event e ON e.turn = o.turn CROSS JOIN request r ON r.ticket = e.ticket"
-            " WHERE o.kind = 'hand_over' AND " IS_HERS " ORDER BY 1, 5",
+            " WHERE o.kind = 'hand_over' AND " IS_HERS " ORDER BY 1, 4",
             "siii", worker, from, until, before),
         &all);
     struct own_work work = {.rows = arena_array(reader->arena, n + 1, sizeof *work.rows)};
@@ -144,6 +173,8 @@ struct own_work own_work_read(const struct request_reader *reader, const char *w
     for (size_t i = 0; i < n; i++) {
         add_up(reader, &all[i], &work);
     }
+    work.unhappy =
+        work.counts[OWN_DONE] > 0 ? count_unhappy(reader->store, worker, from, until) : 0;
     qsort(work.rows, work.n, sizeof *work.rows, compare_rows);
     work.visits = db_int(
         db, 0,

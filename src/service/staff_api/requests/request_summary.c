@@ -9,6 +9,7 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/content/catalogue/field_range.h"
 #include "core/domain/agreed_visit.h"
+#include "core/domain/member_sql.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
@@ -326,11 +327,11 @@ static const char *say_awaited(const struct request_reader *reader, const char *
                                const char *station)
 {
     const char *words = "";
-    struct query *row =
-        db_query(store_db(reader->store),
-                 "SELECT min(name), count(*) FROM member WHERE is_active <> 0 AND role <> 'warden'"
-                 " AND station IN('', ?2) AND instr(' ' || grids || ' ', ' ' || ?1 || ' ') > 0",
-                 "ss", grid, station);
+    struct query *row = db_query(
+        store_db(reader->store),
+        "SELECT min(name), count(*) FROM member WHERE is_active <> 0 AND " MEMBER_IS_STAFF_SQL
+        " AND station IN('', ?2) AND instr(' ' || grids || ' ', ' ' || ?1 || ' ') > 0",
+        "ss", grid, station);
     while (query_next(row)) {
         int64_t n = query_int(row, 1);
         words = n == 0   ? ""

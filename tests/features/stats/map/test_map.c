@@ -201,7 +201,7 @@ static void test_people_by_building_are_for_their_officer(void)
     CHECK_STR(ledger_page_part(&page, "pin.a.2")->line, "·");
     CHECK(ledger_page_part(&page, "row.a.2") == NULL);
     page = page_at(&stage, &stage.li, "map/2026-11/need/m");
-    CHECK_STR(ledger_page_part(&page, "pin.a.2")->line, "0");
+    CHECK_STR(ledger_page_part(&page, "pin.a.2")->line, "—"); /* There is no register. */
     end(&stage);
 }
 

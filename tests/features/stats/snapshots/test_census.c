@@ -43,6 +43,7 @@ static const char content[] =
     FIGURE("in-need", "in-need", "")
     FIGURE("cared", "care-files", "")
     FIGURE("filed", "filed", "")
+    FIGURE("open", "open", "") /* It is known at the station without a register, too. */
     THING("overview", "portrait", HERE "\"in_public\":true,\"tables\":[{\"id\":\"t\",\"figures\":"
           "[\"all\",\"young\",\"old\",\"old-share\",\"old-women\",\"alone\",\"abused\",\"either\","
           "\"in-need\",\"cared\"]}]");

@@ -4,7 +4,6 @@ import base64
 import datetime
 import os
 import pathlib
-import re
 import shutil
 import subprocess
 import sys
@@ -52,43 +51,46 @@ class FiguresTest(PageTest):
         browser = self.open_browser()
         self.sign_in(browser, self.head)
         browser.go("/figures")
-        self.assertEqual(browser.value("document.querySelector('.stations tbody').rows.length"), 30)
+        heads = "document.querySelectorAll('.report thead .right').length"
+        self.assertEqual(browser.value(heads), 31, "30 stations, and the total of those alike")
         self.assertIn("<i>梧桐", browser.text())
         self.check_widths(browser, "figures-street")
-        self.check_printing(browser, "figures-street", pages=2)
         self.check_download(browser)
 
-        browser.follow(".stations a[href$='station=demo']")
+        self.choose(browser, "period", "2027-02")
+        self.choose(browser, "place", "demo")
         browser.click("#months summary")
         self.check_widths(browser, "figures-station")
-        browser.click("#months summary")
-        self.check_printing(browser, "figures-station", pages=1)
         self.numbers_lead_to_their_rows(browser)
 
-        browser.run("document.querySelector('.head [name=station]').value = 's3';"
-                    "document.querySelector('[name=period]').value = '2026-q4'")
-        browser.follow(".head form button")
+        self.choose(browser, "place", "s3")
+        self.choose(browser, "period", "2026-q4")
         self.assertIn("这段时间还没有记录", browser.text())
         self.check_widths(browser, "figures-new")
 
         browser.open(self.page + "/counter/figures?station=demo&period=2026")
-        browser.wait_for(".grids")
+        browser.wait_for(".report")
         browser.switch_language()
-        self.assertIn("2026 by area", browser.text())
+        self.assertIn("Year to date", browser.text())
         self.check_widths(browser, "figures-english")
 
+    @staticmethod
+    def choose(browser, menu, value):
+        browser.click(f"#{menu} summary")
+        browser.follow(f"#{menu} a[href$='={value}']")
+
     def check_download(self, browser):
-        """The file is of the period in the menu, although the page still shows another."""
         folder = pathlib.Path(self.stage.folder)
         browser.ask("Page.setDownloadBehavior", behavior="allow", downloadPath=str(folder))
-        browser.run("document.querySelector('[name=period]').value = '2026-q4'")
+        self.choose(browser, "period", "2026-q4")
         browser.click(".head .primary")
         path, = wait_until(lambda: list(folder.glob("全部驿站 工作情况汇总表 2026*.xlsx")), "the file")
-        heads = next(row for row in printed.xlsx_rows(path) if row[0] == "指标")[2:]
+        sheet = next(n for n in range(1, 9) if printed.xlsx_rows(path, n)[0][0] == "服务人次")
+        heads = next(row for row in printed.xlsx_rows(path, sheet) if row[0] == "指标")[2:]
         self.assertEqual(len(heads), 31)
         columns = [0, *(next(i for i, head in enumerate(heads) if head.startswith(name))
                         for name in ("梧桐里", "临河"))]
-        got = [{label.split()[0]: cells[i].n for label, cells in printed.read_xlsx(path)}
+        got = [{label.split()[0]: cells[i].n for label, cells in printed.read_xlsx(path, sheet)}
                for i in columns]
         days = datetime.date(2026, 10, 1), datetime.date(2026, 12, 31)
         now = int(self.stage.clocks.now().timestamp())
@@ -134,25 +136,14 @@ class FiguresTest(PageTest):
             folder.mkdir(parents=True, exist_ok=True)
             (folder / ("counter-" + name)).write_bytes(data)
 
-    def check_printing(self, browser, name, pages):
-        paper = base64.b64decode(
-            browser.ask("Page.printToPDF", paperWidth=8.27, paperHeight=11.69)["data"])
-        self.keep(name + ".pdf", paper)
-        text = subprocess.run(["pdftotext", "-layout", "-", "-"], input=paper, check=True,
-                              capture_output=True).stdout.decode()
-        self.assertEqual(text.count("\f"), pages)
-        self.assertRegex(text, r"2027\s*年\s*3\s*月\s*23\s*日打印")
-        self.assertEqual(len(re.findall(r"^\s*202\d\s*年\s*\d+\s*月\s\s+\d", text, re.MULTILINE)), 12)
-        self.assertNotIn("查看", text)
-        self.assertFalse(browser.value("document.querySelector('#months').open"))
-
     def numbers_lead_to_their_rows(self, browser):
-        late = browser.value("document.querySelector('.grids tfoot a').innerText")
-        browser.follow(".grids tfoot a")
-        self.assertIn("明细（%s 条）" % late, browser.text())
+        link = ".report a[href*='/2027-02/one/filed/']"
+        filed = browser.value(f'document.querySelector("{link}").innerText')
+        browser.follow(link)
+        self.assertIn("明细（%s 条）" % filed, browser.text())
+        browser.go("/figures?station=demo")
         for ledger in ("figures", "map", "reports", "supplement"):
-            browser.wait_for(".sections a[href='/counter/ledger/%s?station=demo']" % ledger)
-        browser.go("/figures")
+            browser.wait_for("#more a[href^='/counter/ledger/%s']" % ledger)
 
 
 if __name__ == "__main__":

@@ -464,8 +464,42 @@ static void test_a_start_page_has_the_main_button(struct stage *s)
 static void test_a_grid_is_told_from_the_total(struct stage *s)
 {
     complete(s, file(s, "order", ""));
-    look(&s->head, "/figures");
-    CHECK(says(&s->head, "g1</a></th>") && says(&s->head, "合计</th>"));
+    look(&s->head, "/ledger/figures/2026-11/one/settled");
+    CHECK(says(&s->head, "合计") && strstr(s->head.html, "全社区") == NULL);
+}
+
+static void check_unhappy(struct stage *s, const char *who, int n)
+{
+    look(&s->head, FORMAT("/my_month?who=%s", who));
+    const char *at = strstr(s->head.html, "办完后居民不满意");
+    CHECK_INT(at != NULL ? strtol(at + strcspn(at, "0123456789"), NULL, 10) : -1, n);
+}
+
+static void test_her_month_has_the_ratings_of_the_figures(struct stage *s)
+{
+    const char *reopened = complete(s, file(s, "order", ""));
+    resident_does(s, OP_REOPEN, reopened, ",\"rating\":1");
+    CHECK_INT(count_figure(s, "rated").n, 1);
+    check_unhappy(s, "wang", 1);
+
+    /* A colleague who mends it is not blamed for the first attempt. */
+    wait_hours(s, 1);
+    close_browser(&s->greeter);
+    s->greeter = (struct browser){.home = &s->home};
+    sign_in(&s->greeter, s->home.badge, pin);
+    send(s, &s->head, reopened, "transfer&to=li&note=N");
+    send(s, &s->greeter, reopened, "take");
+    send(s, &s->greeter, reopened, "done&why=1");
+    CHECK_STR(read_state(s, reopened), "done 0 0");
+    check_unhappy(s, "li", 0);
+    check_unhappy(s, "wang", 1);
+
+    const char *lead = file(s, "order", ""), *duplicate = file(s, "order", "");
+    send(s, &s->head, duplicate, FORMAT("merge&result=%s", lead));
+    complete(s, lead);
+    resident_does(s, OP_RATE, duplicate, ",\"rating\":1");
+    CHECK_INT(count_figure(s, "rated").n, 2);
+    check_unhappy(s, "wang", 2);
 }
 
 /* ---- the export ---- */
@@ -698,6 +732,7 @@ int main(void)
         test_a_warden_and_the_days_slip_know_of_the_arrival,
         test_a_start_page_has_the_main_button,
         test_a_grid_is_told_from_the_total,
+        test_her_month_has_the_ratings_of_the_figures,
         test_a_months_export_recounts_to_its_report,
     };
     static struct stage stage;

@@ -3,7 +3,7 @@
 
 #include "base/str.h"
 #include "core/store/ops/submit.h"
-#include "features/stats/key_figures/cache.h"
+#include "features/stats/key_figures/summary.h"
 #include "hub/web/counter_private.h"
 #include "lib/postgres/postgres.h"
 #include "lib/sqlite/db.h"
@@ -192,26 +192,18 @@ static void test_station(struct scene *scene)
 {
     struct browser *head = &scene->head;
     look(head, "/figures");
-    CHECK(says(head, "<option value=\"2026-11\" selected>"));
+    CHECK(says(head, "period=2026-11\" aria-current"));
     CHECK(strstr(head->html, "class=\"dot\"") == NULL);
     CHECK_STR(card(scene, head, "来件"), "5 上月 — 同期办好 4 件");
     CHECK_STR(card(scene, head, "按时办好率"), "60.0% 上月 — 到期 5 件，超时 2 件");
     CHECK_STR(card(scene, head, "满意率"), "66.7% 上月 — 3 件有评价，2 件满意");
-    CHECK_STR(row(scene, head, "East</a>"), "2 0 100.0%");
-    CHECK_STR(row(scene, head, "&lt;i&gt;West</a>"), "3 2 黄 33.3%");
-    CHECK_STR(row(scene, head, "全社区</th>"), "5 2 黄 60.0%");
+    CHECK_STR(row(scene, head, "来件</th>"), "5");
+    CHECK_STR(row(scene, head, "按时办好率</th>"), "% 60.0%");
     CHECK_STR(row(scene, head, "2026年11月</th>"), "5 5 3 2 1 60.0% 3 66.7% 0 5");
     CHECK_STR(row(scene, head, "2025年12月</th>"), "— — — — — — — — — —");
     CHECK(says(head, "到今天还有 1 件超时没办好</b>，最早的一件是 2026年11月24日受理的"));
-    /* Five requests fill the 220 pixels of the bars. */
-    CHECK(says(head, "class=\"in-time\" x=\"93.2%\" y=\"110\" width=\"5.2%\" height=\"132\""));
-    CHECK(says(head, "class=\"too-late\" x=\"93.2%\" y=\"66\" width=\"5.2%\" height=\"44\""));
-    CHECK(says(head, "class=\"undone\" x=\"93.2%\" y=\"22\" width=\"5.2%\" height=\"44\""));
-    CHECK(says(head, "/ledger/figures/2026-11/one/in-time_late/g2\">2</a>"));
+    CHECK(says(head, "/ledger/figures/2026-11/one/filed/_/0\">5</a>"));
 
-    look(head, "/figures?grid=g1");
-    CHECK_STR(card(scene, head, "按时办好率"), "100.0% 上月 — 到期 2 件，超时 0 件");
-    CHECK(strstr(head->html, "到今天还有") == NULL);
     look(head, "/figures?period=2026-12");
     CHECK_STR(card(scene, head, "按时办好率"), "— 上月 60.0% 到期 0 件，超时 0 件");
     look(head, "/figures?period=2026-q4");
@@ -235,17 +227,15 @@ static void test_street(struct scene *scene)
     struct browser *street = &scene->street;
     look(street, "/figures");
     /* The average of the two rates would be 80 %. */
-    CHECK_STR(row(scene, street, "全部驿站</th>"), "6 0 0 0 0 0 6 5 66.7% 75.0% 1");
-    CHECK_STR(row(scene, street, "station=demo\">S"), "5 0 0 0 0 0 5 4 黄 60.0% 66.7% 1");
-    CHECK_STR(row(scene, street, "&lt;b&gt;2</a>"), "1 0 0 0 0 0 1 1 100.0% 100.0% 0");
-    CHECK_STR(row(scene, street, "&lt;b&gt;3</a>"), "0 0 0 0 0 0 0 0 — — 0");
-    CHECK_STR(row(scene, street, "&lt;b&gt;30</a>"), "— — — — — — — — — — 0");
+    CHECK_STR(card(scene, street, "按时办好率"), "66.7% 上月 — 到期 6 件，超时 2 件");
+    /* The stations without a form of their own share a sheet, after that of station demo. */
+    CHECK_STR(row(scene, street, "来件</th>"), "5");
+    CHECK(str_starts(row(scene, street, "受理事项</th>"), "件 1 "));
     CHECK_STR(row(scene, street, "2026年11月</th>"), "6 6 4 2 1 66.7% 4 75.0% 0 6");
     look(street, "/figures?station=s30&period=2026-11");
     CHECK_STR(card(scene, street, "按时办好率"), "— 上月 — 这段时间还没有记录");
-    CHECK(says(street, "还没有到期的事"));
     look(street, "/figures?station=demo");
-    CHECK(says(street, "/ledger/reports/2026-11/others?station=demo"));
+    CHECK(says(street, "/ledger/reports/2026-11?station=demo"));
 }
 
 /* The station's own name for a figure is used on its whole page, and the usual one for the street.
@@ -262,7 +252,7 @@ static void test_one_name(struct scene *scene)
 static void check_opening(struct scene *scene, const char *station, const char *month)
 {
     look(&scene->street, arena_printf(&scene->arena, "/figures?station=%s", station));
-    CHECK(says(&scene->street, arena_printf(&scene->arena, "value=\"%s\" selected>", month)));
+    CHECK(says(&scene->street, arena_printf(&scene->arena, "period=%s\" aria-current", month)));
 }
 
 static void test_a_new_station(struct scene *scene)
@@ -280,16 +270,14 @@ static void test_weeks(struct scene *scene)
 {
     struct browser *head = &scene->head;
     look(head, "/figures?period=2026-11-23");
-    CHECK(says(head, "<option value=\"2026-11-23\" selected>上周（11月23日起）"));
+    CHECK(says(head, "period=2026-11-23\" aria-current=\"true\">上周（11月23日起）"));
     CHECK_STR(card(scene, head, "来件"), "5 前一周 — 同期办好 4 件");
+    CHECK_STR(row(scene, head, "来件</th>"), "5");
     look(head, "/figures?period=2026-11-30");
-    CHECK(says(head, "<option value=\"2026-11-30\" selected>本周（11月30日起）"));
+    CHECK(says(head, "period=2026-11-30\" aria-current=\"true\">本周（11月30日起）"));
     CHECK_STR(card(scene, head, "来件"), "0 前一周 5 同期办好 0 件");
-    CHECK(says(head, "/ledger/reports/2026-11/others") && strstr(head->html, "/one/") == NULL);
-    look(head, "/ledger/reports/2026-11/others");
-    CHECK(says(head, "/form/monthly") && strstr(head->html, "工作情况汇总表") == NULL);
-    look(head, "/ledger/reports/2026-11");
-    CHECK(says(head, "工作情况汇总表"));
+    CHECK_STR(row(scene, head, "来件</th>"), "0");
+    CHECK(says(head, "/ledger/reports/2026-11\"") && strstr(head->html, "/one/") == NULL);
 }
 
 static void test_rights_and_bad_addresses(struct scene *scene)
@@ -305,7 +293,7 @@ static void test_rights_and_bad_addresses(struct scene *scene)
         CHECK_INT(scene->head.status, 400);
     }
     look(&scene->head, "/figures?period=2000");
-    CHECK(says(&scene->head, "<option value=\"2000\" selected>"));
+    CHECK(says(&scene->head, "<b>2000年"));
     struct browser clerk;
     open_browser(scene, &clerk, "demo", "li", MEMBER_GREETER);
     look(&clerk, "/figures.xlsx");
@@ -333,16 +321,24 @@ static void check_countings(struct scene *scene, int64_t expected)
     }
 }
 
+static void summarise_street(struct scene *scene, const char *period)
+{
+    struct world *world = &scene->home.world;
+    struct paper_order order = {.store = world->hub.store, .station = "", .now = world->clock.wall};
+    CHECK(months_parse(period, &order.months));
+    (void)key_summary_make(scene->home.counter->key_figures, &order, &scene->arena);
+}
+
 static void test_only_changed_months_are_counted(struct scene *scene)
 {
     struct world *world = &scene->home.world;
     key_cache_refresh(scene->home.counter->key_figures, world->hub.store, world->clock.wall);
     int64_t before = count_countings(scene);
-    look(&scene->street, "/figures");
-    look(&scene->street, "/figures?period=2026");
+    summarise_street(scene, "2026-11");
+    summarise_street(scene, "2026");
     check_countings(scene, before);
     settle_new(scene, 2, "", 0);
-    look(&scene->street, "/figures?period=2026-12");
+    summarise_street(scene, "2026-12");
     check_countings(scene, before + 1);
 }
 
@@ -414,10 +410,8 @@ static void test_the_overdue_list_agrees(struct scene *scene)
     check_overdue(scene, street, "station=s3", "view=overdue&amp;station=s3", 1);
     CHECK(says(street, "<option value=\"s3\" selected>") &&
           says(street, "view=all&amp;station=s3"));
-    check_overdue(scene, street, "station=demo&grid=g2", "station=demo&amp;grid=g2", 1);
     check_overdue(scene, &scene->head, "station=s3", "view=overdue", 3);
-    look(street, "/figures");
-    CHECK(says(street, "station=demo\"><b class=\"red\">3</b>"));
+    check_overdue(scene, street, "station=demo", "station=demo", 3);
     look(street, "/ledger/figures?station=demo");
     CHECK(says(street, "<p class=\"muted\">S · "));
 }
