@@ -13,6 +13,7 @@ facts:
   escalation: [open]
   figures: [measure, of]
   gifts: [from, until, opens, closes]
+  helps: [request]
   lendables: [count, group]
   queues: [letter]
   requests: [category]

@@ -6,6 +6,7 @@
 #include "core/content/diff/edit_merge.h"
 #include "core/content/diff/repointed.h"
 #include "core/fleet/name.h"
+#include "core/fleet/trouble.h"
 #include "features/studio/fold.h"
 #include "features/studio/pages.h"
 
@@ -346,6 +347,11 @@ static void put_terminals(struct maker *maker, const struct record *record)
                               ? text_clock(maker->arena, one->shown_at)
                               : text_moment(maker->arena, maker->lang, one->shown_at,
                                             maker->studio->now));
+            } else if (!maker->studio->is_at_kiosk && one->heard_at != 0 &&
+                       maker->studio->now - one->heard_at > KIOSK_SILENT_S) {
+                line =
+                    TF(maker, MSG_STUDIO_NOT_HEARD,
+                       text_moment(maker->arena, maker->lang, one->heard_at, maker->studio->now));
             }
             if (!is_unfit && !is_own && one->left_out > 0) {
                 line = FORMAT(maker, "%s · %s", line,

@@ -17,6 +17,7 @@
 #include "features/studio/new_promises.h"
 #include "features/studio/notice_dates.h"
 #include "features/studio/objects_private.h"
+#include "features/studio/old_details.h"
 #include "features/studio/pages.h"
 
 /* The same for the same thing wherever it stands in the list, which others' publications change. */
@@ -375,12 +376,13 @@ static enum msg name_open_end(const struct studio *studio)
         if (adds_own_tile(edits, &edit) || (edit_is_order(&edit) && edit_is_silent(&edit))) {
             continue;
         }
+        const json_t *repeat = json_object_get(edit.now, "repeat");
         bool is_dated = thing_kind(&edit.thing) == CONTENT_NOTICE ||
                         (thing_kind(&edit.thing) == CONTENT_SUPPLY &&
                          json_object_get(edit.now, "until") != NULL) ||
                         json_object_get(edit.now, "dates") != NULL ||
-                        (!studio->is_at_kiosk &&
-                         json_object_get(json_object_get(edit.now, "repeat"), "dates") != NULL);
+                        (!studio->is_at_kiosk && (json_object_get(repeat, "dates") != NULL ||
+                                                  json_object_get(repeat, "until") != NULL));
         if (!edit_is_whole(&edit) || edit.now == NULL || !is_dated) {
             return MSG_STUDIO_FOR_GOOD;
         }
@@ -428,8 +430,15 @@ static void put_plan(struct maker *maker)
 static void publish(struct doing *doing, const struct studio_deed *deed)
 {
     struct studio *studio = doing->studio;
+    json_t *after = json_copy(studio->copy);
+    notice_dates_post(studio, after, doing->arena);
+    json_t *edits = json_equal(after, studio->copy)
+                        ? json_incref(studio->edits)
+                        : edits_between(studio->features, studio->base, after);
     json_t *body = json_pack("{s:s, s:s, s:o}", "station", studio->station, "by", studio->member.id,
-                             "edits", edits_shorten(studio->features, studio->edits));
+                             "edits", edits_shorten(studio->features, edits));
+    json_decref(edits);
+    json_decref(after);
     (void)deed;
     studio_put_plan(studio, body);
     char *text = json_dumps(body, JSON_COMPACT);
@@ -708,6 +717,7 @@ bool studio_make_review(struct maker *maker)
     put_cautions(maker);
     plans_put_conflicts(maker);
     notice_dates_put_offers(maker);
+    old_details_put_offers(maker);
     event_rooms_put_offers(maker);
     copies_put_offers(maker);
     timetable_put_question(maker);

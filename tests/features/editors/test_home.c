@@ -194,11 +194,16 @@ static void test_seasons_are_offered_the_change(struct office *office)
 
 static void test_dates_replace_words_for_days(struct office *office)
 {
-    static const char *const cases[][2] = {
-        {"后天上午停水", "1月1日上午停水"},       {"今晚到大后天", "12月30日晚上到1月2日"},
-        {"物业说明天修好", "物业说12月31日修好"}, {"以后天天开门，请注明日期", ""},
-        {"雪后天气寒冷，随后天晴", ""},           {"查明天然气泄漏的原因，入冬后天气冷", ""},
-        {"后天气温下降", "1月1日气温下降"},       {"", ""}};
+    static const char *const cases[][2] = {{"后天上午停水", "1月1日上午停水"},
+                                           {"今晚到大后天", "12月30日晚上到1月2日"},
+                                           {"物业说明天修好", "物业说12月31日修好"},
+                                           {"以后天天开门，请注明日期", ""},
+                                           {"雪后天气寒冷，随后天晴", ""},
+                                           {"查明天然气泄漏的原因，入冬后天气冷", ""},
+                                           {"后天气温下降", "1月1日气温下降"},
+                                           {"下周三和明后两天", "1月6日和12月31日和1月1日"},
+                                           {"这周天气冷，下周再说", ""},
+                                           {"", ""}};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         const char *dated = notices_write_dates(
             cases[i][0], day_of_date((struct date){2026, 12, 30}), LANG_ZH, &office->arena);
@@ -220,7 +225,7 @@ static void test_a_notice_stays_true(struct office *office)
               "后天上午停水");
     CHECK_STR(
         notices_say_title(NULL, notice, instant_of_day(today + 2, 0), LANG_ZH, &office->arena),
-        "12月21日发布：后天上午停水");
+        "后天上午停水（12月21日发布）");
     const char *id = arena_strdup(&office->arena, notice->id);
     station_wait(&office->world, 1);
     editor_do(officer, arena_printf(&office->arena,
