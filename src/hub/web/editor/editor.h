@@ -20,7 +20,9 @@
 #define EDITOR_SETTINGS "/settings"
 /* The page on which a running station lists its estates and streets. */
 #define EDITOR_NEARBY "/nearby"
+/* The page of the idle screen's posters. */
+#define EDITOR_POSTERS COUNTER_CONTENT "/posters"
 
-turn_handler editor_show_kinds, editor_show, editor_take, editor_follow;
+turn_handler editor_show_kinds, editor_show, editor_take, editor_follow, editor_handle_posters;
 
 #endif

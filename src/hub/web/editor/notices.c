@@ -1,9 +1,10 @@
-/* The list of notices above the form for a new one. */
+/* The list of notices above the form for a new one, and that of posters on their page. */
 #include "base/str.h"
 #include "core/content/catalogue/ended.h"
 #include "core/content/diff/edit.h"
 #include "features/studio/drafts.h"
 #include "features/studio/object_batch.h"
+#include "hub/web/editor/editor.h"
 #include "hub/web/editor/place.h"
 #include "hub/web/frame.h"
 #include "hub/web/pictures/pictures.h"
@@ -69,24 +70,37 @@ static void put_notice(const struct editor_place *place, struct html *html,
 void editor_put_notices(const struct editor_place *place, struct html *html)
 {
     enum { IN_VIEW_MOST = 4 };
-    enum { IN_VIEW, OLDER, OVER, GROUPS };
+    enum { IN_VIEW, OLDER, OVER, GROUPS, ELSEWHERE };
+    bool lists_posters = str_equal(place->turn->request->path, EDITOR_POSTERS);
     const struct object_entry *all = NULL;
     studio_show_drafts(place->sitting->studio);
     size_t n = objects_list(place->sitting->studio, CONTENT_NOTICE, html->lang, html->arena, &all);
-    if (n == 0) {
-        return;
-    }
     int *groups = arena_array(html->arena, n, sizeof *groups);
     int64_t counts[GROUPS] = {0};
     for (size_t i = n; i-- > 0;) {
+        const json_t *notice =
+            copy_object(objects_content(place->sitting->studio), "notice", all[i].id);
+        if (lists_posters ? json_object_get(notice, "photo") == NULL
+                          : json_is_true(json_object_get(notice, "poster")) &&
+                                json_object_get(notice, "photo") != NULL) {
+            groups[i] = ELSEWHERE;
+            continue;
+        }
         bool is_over =
             all[i].state == OBJECT_PUBLISHED &&
             ended_is_object(store_catalogue(html->store), CONTENT_NOTICE, all[i].id, html->now);
-        groups[i] = is_over ? OVER : counts[IN_VIEW] < IN_VIEW_MOST ? IN_VIEW : OLDER;
+        groups[i] = is_over                                           ? OVER
+                    : lists_posters || counts[IN_VIEW] < IN_VIEW_MOST ? IN_VIEW
+                                                                      : OLDER;
         counts[groups[i]]++;
     }
-    html_card_begin(html, (struct web_card){html_say(html, MSG_NOTICE_FORM_CURRENT),
-                                            .classes = "content-list current-notices"});
+    if (counts[IN_VIEW] + counts[OVER] == 0) {
+        return;
+    }
+    html_card_begin(html,
+                    (struct web_card){html_say(html, lists_posters ? MSG_NOTICE_FORM_POSTERS_TITLE
+                                                                   : MSG_NOTICE_FORM_CURRENT),
+                                      .classes = "content-list current-notices"});
     for (int group = 0; group < GROUPS; group++) {
         size_t mark = html_mark(html);
         for (size_t i = n; i-- > 0;) {

@@ -1,16 +1,33 @@
-/* Uploads a page's picture as soon as it is chosen, without leaving the form. */
+/* Uploads a page's picture, or several posters, as soon as they are chosen, without leaving the form. */
 "use strict";
 
 {
-  async function upload(field, file) {
+  /* Passes the stored picture's hash to `show`. Returns what is wrong, or "". */
+  async function upload(field, file, show) {
     const form = field.closest("form"), body = new FormData();
+    if (file.size > field.dataset.mb * 1024 * 1024) return field.dataset.large;
     body.append("token", form.elements.token.value);
     if (form.elements.picture_logo) body.append("picture_logo", "1");
     body.append("picture_file", file);
     const answer = await fetch(root + "/picture", {method: "POST", body, redirect: "error"});
     const text = await answer.text();
     if (answer.status === 422) return text;
-    if (!answer.ok) return field.dataset.failed;
+    return answer.ok ? show(field, text) : field.dataset.failed;
+  }
+
+  function showPoster(field, hash) {
+    if (field.querySelector(`[value="${hash}"]:checked`)) return "";
+    const box = field.querySelector("[type=checkbox]:not(:checked)");
+    if (!box) return field.dataset.full;
+    box.value = hash;
+    box.checked = true;
+    box.nextSibling.src = root + "/picture/" + hash;
+    box.parentNode.hidden = false;
+    return "";
+  }
+
+  function showPicture(field, text) {
+    const form = field.closest("form");
     const hash = form.elements["f.picture"], words = field.querySelector("[data-replace]");
     hash.value = text;
     form.elements["f.picture_off"].checked = false;
@@ -23,23 +40,24 @@
   }
 
   async function choose(field, input) {
-    const file = input.files[0];
+    const files = [...input.files], show = input.multiple ? showPoster : showPicture;
     const error = field.querySelector(".error"), status = field.querySelector("[role=status]");
-    if (!file) return;
+    if (!files.length) return;
     error.textContent = "";
     status.textContent = field.dataset.sending;
     field.setAttribute("aria-busy", "true");
-    error.textContent = file.size > field.dataset.mb * 1024 * 1024
-      ? field.dataset.large
-      : await upload(field, file).catch(() => field.dataset.failed);
+    for (const file of files) {
+      const problem = await upload(field, file, show).catch(() => field.dataset.failed);
+      if (problem) error.textContent += input.multiple ? `${file.name}: ${problem}\n` : problem;
+    }
     status.textContent = input.value = "";
     field.removeAttribute("aria-busy");
   }
 
-  for (const field of document.querySelectorAll(".picture-field")) {
+  for (const field of document.querySelectorAll(".picture-field, .poster-field")) {
     const input = field.querySelector("[type=file]");
     let uploading = Promise.resolve();
-    field.querySelector("button").remove();
+    if (!input.multiple) field.querySelector("button").remove();
     input.removeAttribute("name");
     input.parentNode.className = "btn";
     input.addEventListener("change", () => { uploading = uploading.then(() => choose(field, input)); });

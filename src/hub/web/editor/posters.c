@@ -1,0 +1,172 @@
+/* The page that lists the idle screen's posters, and takes up to nine new ones in one form. Each
+ * picture becomes a notice with `poster`. Its title is for staff and for kiosks of release 0.8. */
+#include "base/str.h"
+#include "core/content/diff/edit.h"
+#include "core/staff/station_choice.h"
+#include "features/publishing/uploads.h"
+#include "features/studio/object_batch.h"
+#include "features/studio/page_photo.h"
+#include "hub/form/form.h"
+#include "hub/html/moment_field.h"
+#include "hub/web/editor/editor.h"
+#include "hub/web/editor/place.h"
+#include "hub/web/frame.h"
+#include "hub/web/pictures/pictures.h"
+
+enum { POSTERS_MAX = 9, USUAL_DAYS = 30 };
+
+struct poster_form {
+    struct uploaded_picture pictures[POSTERS_MAX];
+    size_t n;
+    const char *typed_day;
+    day_number today, until;
+    const char *problem, *day_problem;
+};
+
+static const char *name_field(struct arena *arena, size_t place)
+{
+    return arena_printf(arena, "poster%zu", place);
+}
+
+static void read_form(const struct turn *turn, struct poster_form *form)
+{
+    const char *sent = turn->request->form;
+    for (size_t i = 0; i < POSTERS_MAX; i++) {
+        const char *hash = form_take_pasted(sent, name_field(turn->arena, i), false, turn->arena);
+        if (hash[0] != '\0' && uploads_find(turn->store, hash, &form->pictures[form->n])) {
+            form->n++;
+        } else if (hash[0] != '\0') {
+            form->problem = text_get(turn->lang, MSG_PICTURES_GONE);
+        }
+    }
+    if (form->n == 0 && form->problem == NULL) {
+        form->problem = text_get(turn->lang, MSG_NOTICE_FORM_POSTERS_NONE);
+    }
+    form->typed_day = form_take_pasted(sent, "f.until", false, turn->arena);
+    form->day_problem = moment_read_day(form->typed_day, moment_look_ahead(form->today), turn->lang,
+                                        turn->arena, &form->until);
+    if (form->day_problem == NULL && form->until < form->today) {
+        form->day_problem = text_get(turn->lang, MSG_OUTAGE_FORM_IS_PAST);
+    }
+}
+
+/* The id follows from the picture, so a picture that is sent again only gets the new last day. The
+ * caller owns the result. */
+static json_t *add_posters(const struct editor_place *place, const struct poster_form *form)
+{
+    const json_t *before = objects_content(place->sitting->studio);
+    const char *station = place->sitting->station;
+    json_t *after = json_copy((json_t *)before);
+    json_t *name = json_make_text(text_get(LANG_ZH, MSG_NOTICE_FORM_POSTER_NAME),
+                                  text_get(LANG_EN, MSG_NOTICE_FORM_POSTER_NAME));
+    for (const struct uploaded_picture *one = form->pictures; one < form->pictures + form->n;
+         one++) {
+        char id[CONTENT_NAME_MAX + 1];
+        edit_make_id("poster", station, one->hash, id);
+        json_t *notice =
+            json_pack("{ss ss ss sO sb so so s{sO ss si si}}", "id", id, "station", station, "kind",
+                      "news", "title", name, "poster", true, "from", json_make_day(form->today),
+                      "until", json_make_day(form->until), "photo", "name", name, "picture",
+                      one->hash, "width", one->width_px, "height", one->height_px);
+        bool is_known = copy_object(before, "notice", id) != NULL;
+        (void)copy_set(after, &(struct thing){"notice", id, "", is_known ? "until" : ""},
+                       is_known ? json_object_get(notice, "until") : notice);
+        json_decref(notice);
+    }
+    json_decref(name);
+    page_photos_settle(before, after, station);
+    return after;
+}
+
+/* pictures.js uploads the chosen files, and fills the unticked places with them. */
+static void put_pictures(struct html *html, const struct poster_form *form)
+{
+    html_write(html,
+               "<div class=\"poster-field\" data-mb=\"%d\" data-large=\"%s\" data-failed=\"%s\""
+               " data-sending=\"%s\" data-full=\"%s\"><div class=\"chosen\">",
+               UPLOAD_MB, pictures_explain(UPLOAD_TOO_MANY_BYTES, 0, html->lang, html->arena),
+               html_say(html, MSG_PICTURES_NOT_STORED), html_say(html, MSG_PICTURES_SENDING),
+               html_say(html, MSG_NOTICE_FORM_POSTERS_FULL));
+    for (size_t i = 0; i < POSTERS_MAX; i++) {
+        const char *hash = i < form->n ? form->pictures[i].hash : NULL;
+        const char *link = hash != NULL
+                               ? html_address(html->arena, COUNTER_ROOT PICTURES_UPLOAD "/%s", hash)
+                               : NULL;
+        html_write(html,
+                   "<label%a><input type=\"checkbox\" name=\"%s\" value=\"%s\"%a>"
+                   "<img%a alt=\"%s %d\"></label>",
+                   html_flag(hash == NULL, "hidden"), name_field(html->arena, i), hash,
+                   html_flag(hash != NULL, "checked"), html_attribute(html, "src", link),
+                   html_say(html, MSG_KEY_NOTICE_PHOTO), (int)i + 1);
+    }
+    html_write(html,
+               "</div><div class=\"chooser\"><label class=\"btn\">%s<input type=\"file\" multiple"
+               " accept=\"image/jpeg,image/png\"></label></div><small>%s</small>"
+               "<noscript><p>%s</p></noscript><p class=\"error\" role=\"alert\">%s</p>"
+               "<p class=\"muted\" role=\"status\"></p></div>",
+               html_say(html, MSG_NOTICE_FORM_POSTERS_CHOOSE),
+               html_say(html, MSG_PICTURES_LIMITS, UPLOAD_MB, PICTURE_LEAST_SIDE_PX),
+               html_say(html, MSG_NOTICE_FORM_POSTERS_SCRIPT), form->problem);
+}
+
+static enum counter_next put_page(const struct editor_place *place, const struct poster_form *form)
+{
+    struct turn *turn = place->turn;
+    struct html html;
+    const char *title = text_get(turn->lang, MSG_NOTICE_FORM_POSTERS_TITLE);
+    const char *post = text_get(turn->lang, MSG_NOTICE_FORM_POST);
+    frame_begin(turn, &html, title, "editing column");
+    place_begin_head(place, &html, NULL, "", title);
+    html_write(&html, "</div>\n<div class=\"stack\">");
+    html_form(&html, EDITOR_POSTERS, "card");
+    html_hidden(&html, "station", place->sitting->station);
+    html_write(&html, "<div class=\"body stack\"><p>%s</p>",
+               html_say(&html, MSG_NOTICE_FORM_POSTERS));
+    put_pictures(&html, form);
+    html_input(&html,
+               (struct web_field){html_say(&html, MSG_KEY_NOTICE_UNTIL), "f.until", form->typed_day,
+                                  .id = "f.until", .error = form->day_problem,
+                                  .more = html_moment(&html, MOMENT_DAY)});
+    html_write(&html, "</div><footer>");
+    const struct catalogue *catalogue = store_catalogue(turn->store);
+    if (station_choice_is_offered(catalogue, &turn->member)) {
+        post = station_name_on_button(catalogue, place->sitting->station, post, turn->lang,
+                                      turn->arena);
+    }
+    html_button(&html, (struct web_button){post, "send", .classes = "primary"});
+    html_write(&html, "</footer></form>\n");
+    editor_put_notices(place, &html);
+    html_write(&html, "</div>\n");
+    return frame_end(turn, &html);
+}
+
+enum counter_next editor_handle_posters(struct turn *turn)
+{
+    const struct env *env = turn->counter->env;
+    struct poster_form form = {.today = day_of_instant(env->wall(env->ctx))};
+    struct editor_place place;
+    if (!place_enter(turn, &place)) {
+        return COUNTER_ANSWERS;
+    }
+    place.kind = CONTENT_NOTICE;
+    if (turn->request->form == NULL) {
+        form.typed_day = moment_write_day(form.today + USUAL_DAYS, turn->arena);
+        return put_page(&place, &form);
+    }
+    read_form(turn, &form);
+    if (form.problem != NULL || form.day_problem != NULL) {
+        return put_page(&place, &form);
+    }
+    struct studio *studio = place.sitting->studio;
+    json_t *after = add_posters(&place, &form);
+    bool is_same = json_equal(after, objects_content(studio));
+    struct object_sentences obstacles = objects_try_batch(studio, after, turn->lang, turn->arena);
+    bool is_put = !is_same && objects_put_batch(studio, after, turn->lang, turn->arena);
+    json_decref(after);
+    if (is_put) {
+        return place_publish(&place, (struct object_sentences){0});
+    }
+    form.problem = obstacles.n > 0 ? obstacles.all[0] : NULL;
+    form.n = is_same ? 0 : form.n;
+    return put_page(&place, &form);
+}
