@@ -88,6 +88,7 @@ static const struct {
      "/sessions"},
     {NAV_SCREEN, MSG_EDITOR_STUDIO, COUNTER_STUDIO, may_edit, 0, NULL},
     {NAV_SCREEN, MSG_EDITOR_KIND_NOTICE, COUNTER_CONTENT "/notice", may_edit, 0, NULL},
+    {NAV_SCREEN, MSG_NOTICE_FORM_POSTERS_TITLE, COUNTER_CONTENT "/posters", may_edit, 0, NULL},
     {NAV_SCREEN, MSG_EDITOR_KIND_LOOK, COUNTER_CONTENT "/look", may_edit, 0, NULL},
     {NAV_CONTENT, MSG_EDITOR_TITLE, COUNTER_CONTENT, may_edit, 0, NULL},
     {NAV_CONTENT, MSG_ERRANDS_TITLE, "/errands", may_edit, 0, NULL},

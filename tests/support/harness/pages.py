@@ -51,7 +51,7 @@ AIM = """(selector => {
 
 # The pages that the side menu lacks, and the page that has a tab or a button for each.
 REACHED_FROM = {"/content/notice": "/studio", "/content/series": "/sessions",
-                "/ledger/cards": "/shelf"}
+                "/content/posters": "/studio", "/ledger/cards": "/shelf"}
 
 
 class Browser(Chromium):

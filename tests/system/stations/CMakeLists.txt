@@ -52,7 +52,7 @@ yizhan_long_tests(stations_first_week)
 yizhan_test_seconds(30 stations_first_week)
 
 foreach(name attendance card claims cries desk_day essentials event_list events january menus nearby news notices one_answer
-    one_form phones own_details searches true_words two_stations)
+    one_form phones own_details own_words searches true_words two_stations)
   add_test(NAME stations_${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
@@ -61,6 +61,7 @@ foreach(name attendance card claims cries desk_day essentials event_list events 
   yizhan_test_seconds(10 stations_${name})
 endforeach()
 
+yizhan_test_seconds(40 stations_own_words)
 yizhan_test_seconds(25 stations_claims)
 yizhan_sample(stations_claims the_centre the_rest_stop)
 yizhan_sample(stations_two_stations the_newer_station_has_the_first_id)

@@ -172,6 +172,7 @@ static const struct route {
     /* The content editor */
     {COUNTER_CONTENT, programmes_show_list, NULL, NAV_CONTENT, 0},
     {EDITOR_SETTINGS, editor_show_kinds, NULL, NAV_SETTINGS, 0},
+    {EDITOR_POSTERS, editor_handle_posters, editor_handle_posters, NAV_CONTENT, ROUTE_NO_DRAFT},
     {COUNTER_CONTENT "/*", editor_show, editor_take, NAV_CONTENT, 0},
     {PROGRAMMES_ROOT, programmes_handle_one, NULL, NAV_CONTENT, 0},
     {PROGRAMMES_ROOT "/*", programmes_handle_one, programmes_handle_one, NAV_CONTENT,
