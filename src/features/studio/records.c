@@ -132,7 +132,7 @@ static void put_own_drafts(struct maker *maker)
             continue;
         }
         if (maker->page.n == first) {
-            maker_put_heading(maker, T(maker, MSG_CONTENT_UPDATE_APART));
+            maker_put_heading(maker, T(maker, MSG_STUDIO_OTHER_DRAFTS));
         }
         json_t *edits = json_loads(one->edits, 0, NULL);
         const char *what =

@@ -13,10 +13,12 @@
 
 enum status png_write(FILE *file, const uint32_t *pixels, int w, int h)
 {
+    /* Trying every filter on every row took three quarters of a preview's time. */
     png_image image = {.version = PNG_IMAGE_VERSION,
                        .width = (png_uint_32)w,
                        .height = (png_uint_32)h,
-                       .format = PNG_FORMAT_RGB};
+                       .format = PNG_FORMAT_RGB,
+                       .flags = PNG_IMAGE_FLAG_FAST};
     size_t n = (size_t)w * (size_t)h;
     unsigned char *rgb = xalloc(3 * n + 1);
     for (size_t i = 0; i < n; i++) {

@@ -23,6 +23,7 @@ EDITOR = re.compile(r"/counter/(content|settings|programmes|hours|errands|studio
 PASSED_OVER = re.compile(r"/(new|copy|retire|stop|import|review|records?|back|when|where|preview|hide|"
                          r"carry|add|activity|move|close|twin|key)\b")
 PUBLISH = ('data-part="publish"', 'data-part="release"')
+PARTS = ("/hours", "/programmes/series", "/group-", "/series/edit/", "/request/edit/", "/notice/edit/")
 UNRELATED = "别处的草稿"
 
 
@@ -59,7 +60,7 @@ def list_changes(page, mark):
     texts, others = [], []
     for name in (name for name in form.fields if not name.endswith("en")):
         value = values.get(name, "")
-        if name in form.typed and re.search("[\u4e00-\u9fff]$", value) and not re.search(r"\d", value):
+        if name in form.typed and re.fullmatch("(第.|[^0-9])*[\u4e00-\u9fff]", value):
             texts.append((name, value + "呀"))
         elif name in form.typed and re.search(r"\d:[03]0$", value):
             others.append((name, value[:-1] + "5"))
@@ -100,11 +101,10 @@ class Centre(StageTest):
         todo.append(f"/counter/studio/{self.own.id}/home")
         seen, forms = {str(name_pattern(link)) for link in todo}, {}
         for link in todo:
-            page = self.first.get(link, follows=False)
-            links = [page.location] if page.location else page.links
+            page = self.first.get(link)
             if mark := page.status == 200 and find_form(page):
                 forms[link] = mark
-            for one in links:
+            for one in page.links:
                 if (EDITOR.match(one) and not PASSED_OVER.search(one)
                         and str(name_pattern(one)) not in seen):
                     seen.add(str(name_pattern(one)))
@@ -205,11 +205,15 @@ class Forms(Centre):
         forms, played = self.crawl(), []
         for client in (self.first, self.second):
             self.draft_notice(client, UNRELATED)
+        if IS_SAMPLE:  # The first form of each of the parts, and every fourth of the others.
+            first = {[link for link in forms if part in link and "/quick/" not in link][0]
+                     for part in PARTS}
+            forms = {link: forms[link] for n, link in enumerate(forms) if link in first or n % 4 == 0}
         for link, mark in forms.items():
             with self.subTest(link):
                 played += [link] if self.play(link, mark) else []
         print(len(played), "forms; with fewer than two fields to change:", *sorted({*forms} - {*played}))
-        for part in ("/hours", "/programmes/", "/group/", "/series/edit/", "/request/edit/", "/notice/edit/"):
+        for part in PARTS:
             self.assertIn(part, str(played))
         self.assertEqual([UNRELATED in row["edits"] for row in self.hub.rows("SELECT edits FROM draft")],
                          [True, True])
@@ -294,7 +298,7 @@ class Previews(Centre):
         session = re.search(r'value="([\w-]+\.\d{4}-[\d-]+)"', text(page))[1]
         expect(submit(client, page, 'name="phone"',
                       {"phone": "13900000031", "f.name": "周", "f.session": session}), "约好了")
-        page = client.get(f"/counter/sessions/{station}-micro-class.2027-01-15")
+        page = client.get(f"/counter/sessions/off/{station}-micro-class.2027-01-15")
         submit(client, page, 'action="/counter/session"', {"why": "1", "note": ""})
         kiosk = self.own.start_kiosk(size=(768, 1366))
         wanted = {}

@@ -72,7 +72,7 @@ kept_tests_on_both_engines(e2723c1e programs features held later care planned cl
   timetable publications updates)
 kept_test(kept_requests_980583e1 test_requests.py 980583e1)
 yizhan_long_tests(kept_requests_980583e1)
-kept_tests_on_both_engines(e2723c1e going_back)
+kept_tests_on_both_engines(e2723c1e going_back drafts_of_08)
 yizhan_extra_tests(kept_going_back_e2723c1e_postgres)
 yizhan_sample(kept_going_back_e2723c1e a_restore_of_the_old_copy)
 kept_test(kept_care_9652cf89 test_care.py 9652cf89)

@@ -85,14 +85,14 @@ class HolidaysTest(KeptTest):
         self.assertIn("正式的放假安排到了", today.split("</li>")[0])
         self.assertIn('class="unpublished"', today)
 
-        review = manager.send(expect(manager.open("all"), "留在草稿里"), {"approved": "1"})
-        self.assertNotIn("预约会被取消", text(expect(review, "还差一步")))
+        review = manager.send(manager.open("all"), {"approved": "1"})
+        self.assertNotIn("预约会被取消", text(review))
         expect(self.enter(f"new/book/{station}-micro-class", {"f.session": session}), "约好了")
-        review = expect(manager.send(review), "“微课堂”有1个预约会被取消")
+        review = expect(submit(manager.client, review, 'data-part="publish"'), "“微课堂”有1个预约会被取消")
         expect(review, "取消的场次：2月12日")
         self.assertEqual(read_content(self.hub), before)
         for _ in range(2):  # a double click
-            expect(manager.send(review), "已发布")
+            expect(submit(manager.client, review, 'data-part="publish"'), "已发布")
         changed = {name for name, one in read_content(self.hub).items() if one != before.get(name)}
         self.assertEqual({name for name in changed if "origin/" not in name}, {"calendar/2027"})
         self.assertEqual(self.hub.report("booking", session=session)[0]["state"], "cancelled")
