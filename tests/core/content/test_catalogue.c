@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/content/catalogue/catalogue.h"
+#include "core/content/catalogue/groups.h"
 #include "core/content/catalogue/presence.h"
 #include "core/content/catalogue/promise_words.h"
 #include "service/registry/features.h"
@@ -360,6 +361,62 @@ static void test_twice(void)
     arena_fini(&arena);
 }
 
+enum { MADE_IDS = 60 };
+
+static const char *make_id(struct arena *arena, int number)
+{
+    return arena_printf(arena, "n%d", number * 37 % 101);
+}
+
+static void check_same_finds(const struct catalogue *one, const struct catalogue *other,
+                             const char *id)
+{
+    CHECK(catalogue_find_page(one, id) == catalogue_find_page(other, id));
+    CHECK(catalogue_find_request(one, id) == catalogue_find_request(other, id));
+    CHECK(catalogue_find_offered(one, id, "s1") == catalogue_find_offered(other, id, "s1"));
+    CHECK(catalogue_find_offered(one, id, "s2") == catalogue_find_offered(other, id, "s2"));
+    CHECK(groups_find(one, CONTENT_PAGE, id) == groups_find(other, CONTENT_PAGE, id));
+    CHECK(groups_find(one, CONTENT_REQUEST, id) == groups_find(other, CONTENT_REQUEST, id));
+}
+
+/* Pages and requests share their ids, and two stations replace some of the requests. */
+static void test_index_finds_what_a_walk_finds(void)
+{
+    struct arena arena = {0};
+    struct content_row rows[2 * MADE_IDS];
+    struct catalogue indexed;
+    char why[200];
+    for (int i = 0; i < 2 * MADE_IDS; i++) {
+        const char *id = make_id(&arena, i / 2);
+        const char *own = i % 2 == 0 || i < MADE_IDS
+                              ? ""
+                              : arena_printf(&arena, ",\"station\":\"s%d\",\"replaces\":\"%s\"",
+                                             1 + i / 2 % 2, make_id(&arena, i % 7));
+        rows[i] = (struct content_row){
+            i % 2 == 0 ? "page" : "request", id,
+            arena_printf(&arena,
+                         "{\"id\":\"%s\",\"order\":%d%s,"
+                         "\"urgencies\":[{\"id\":\"u\",\"within\":{\"unit\":\"hours\",\"n\":1}}]}",
+                         id, i % 5, own)};
+    }
+    if (load(&arena, rows, 2 * MADE_IDS, &indexed, why) == OK) {
+        struct catalogue walked = indexed, shortened = indexed;
+        walked.ids = NULL;
+        shortened.pages++;
+        shortened.pages_len--;
+        for (int i = 0; i < MADE_IDS + 10; i++) {
+            const char *id = make_id(&arena, i);
+            const struct page *page = catalogue_find_page(&indexed, id);
+            CHECK_INT(page != NULL, i < MADE_IDS);
+            CHECK(catalogue_find_page(&shortened, id) == (page != indexed.pages ? page : NULL));
+            check_same_finds(&indexed, &walked, id);
+        }
+        check_same_finds(&indexed, &walked, "");
+    }
+    CHECK_STR(why, "");
+    arena_fini(&arena);
+}
+
 int main(void)
 {
     test_nothing();
@@ -374,5 +431,6 @@ int main(void)
     test_calendar();
     test_broken();
     test_twice();
+    test_index_finds_what_a_walk_finds();
     return check_done();
 }

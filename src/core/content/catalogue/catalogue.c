@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue_read.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/content/catalogue/id_index.h"
 
 const char *text_in(struct text text, enum lang lang)
 {
@@ -20,12 +21,23 @@ bool text_is_empty(struct text text)
     return text_in(text, LANG_ZH)[0] == '\0';
 }
 
-/* The lists hold some dozens of objects: a walk is as quick as anything cleverer. */
+/* For the lists that hold some dozens of objects at most. */
 #define FIND(list, len, wanted)                                                                    \
     do {                                                                                           \
         for (size_t i = 0; i < (len); i++) {                                                       \
             if (strcmp((list)[i].id, (wanted)) == 0) {                                             \
                 return &(list)[i];                                                                 \
+            }                                                                                      \
+        }                                                                                          \
+        return NULL;                                                                               \
+    } while (0)
+
+#define FIND_INDEXED(list, indexed, wanted)                                                        \
+    do {                                                                                           \
+        for (size_t i = 0;                                                                         \
+             (i = id_index_next(catalogue, indexed, wanted, i)) < catalogue->list##_len; i++) {    \
+            if (strcmp(catalogue->list[i].id, (wanted)) == 0) {                                    \
+                return &catalogue->list[i];                                                        \
             }                                                                                      \
         }                                                                                          \
         return NULL;                                                                               \
@@ -43,17 +55,17 @@ const struct category *catalogue_find_category(const struct catalogue *catalogue
 
 const struct service *catalogue_find_service(const struct catalogue *catalogue, const char *id)
 {
-    FIND(catalogue->services, catalogue->services_len, id);
+    FIND_INDEXED(services, INDEXED_SERVICES, id);
 }
 
 const struct series *catalogue_find_series(const struct catalogue *catalogue, const char *id)
 {
-    FIND(catalogue->series, catalogue->series_len, id);
+    FIND_INDEXED(series, INDEXED_SERIES, id);
 }
 
 const struct series *catalogue_find_room(const struct catalogue *catalogue, const char *id)
 {
-    FIND(catalogue->rooms, catalogue->rooms_len, id);
+    FIND_INDEXED(rooms, INDEXED_ROOMS, id);
 }
 
 const struct series *catalogue_find_bookable(const struct catalogue *catalogue, const char *id)
@@ -64,7 +76,7 @@ const struct series *catalogue_find_bookable(const struct catalogue *catalogue, 
 
 const struct request_kind *catalogue_find_request(const struct catalogue *catalogue, const char *id)
 {
-    FIND(catalogue->requests, catalogue->requests_len, id);
+    FIND_INDEXED(requests, INDEXED_REQUESTS, id);
 }
 
 bool request_is_offered(const struct request_kind *kind, const char *station)
@@ -80,7 +92,9 @@ bool request_is_offered(const struct request_kind *kind, const char *station)
 const struct request_kind *catalogue_find_offered(const struct catalogue *catalogue, const char *id,
                                                   const char *station)
 {
-    for (size_t i = 0; id[0] != '\0' && i < catalogue->requests_len; i++) {
+    for (size_t i = 0; id[0] != '\0' && (i = id_index_next(catalogue, INDEXED_REQUESTS, id, i)) <
+                                            catalogue->requests_len;
+         i++) {
         const struct request_kind *kind = &catalogue->requests[i];
         if ((str_equal(kind->id, id) || str_equal(kind->replaces, id)) &&
             request_is_offered(kind, station)) {
@@ -126,19 +140,9 @@ const struct field *request_first_field(const struct request_kind *kind, enum fi
     return NULL;
 }
 
-static int compare_page(const void *id, const void *page)
-{
-    return strcmp(id, (*(const struct page *const *)page)->id);
-}
-
-/* There may be a thousand errands. */
 const struct page *catalogue_find_page(const struct catalogue *catalogue, const char *id)
 {
-    const struct page *const *found =
-        catalogue->pages_len > 0 ? bsearch(id, catalogue->pages_by_id, catalogue->pages_len,
-                                           sizeof(const struct page *), compare_page)
-                                 : NULL;
-    return found != NULL ? *found : NULL;
+    FIND_INDEXED(pages, INDEXED_PAGES, id);
 }
 
 const struct staff *catalogue_find_staff(const struct catalogue *catalogue, const char *id)

@@ -434,7 +434,7 @@ struct catalogue {
     size_t seasons_len;
     const struct page *pages;
     size_t pages_len;
-    const struct page *const *pages_by_id; /* the same pages, sorted */
+    const struct id_index *ids; /* id_index.h; NULL unless the catalogue was loaded */
     const struct estate *estates;
     size_t estates_len;
     const struct road *roads;

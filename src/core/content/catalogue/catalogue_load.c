@@ -5,6 +5,7 @@
 
 #include "core/content/catalogue/errands.h"
 #include "core/content/catalogue/groups.h"
+#include "core/content/catalogue/id_index.h"
 #include "core/content/catalogue/look.h"
 #include "core/content/catalogue/not_at.h"
 #include "core/content/catalogue/parsed.h"
@@ -326,22 +327,6 @@ static void check_ids(struct reader *reader, const struct parsed *parsed, size_t
     json_decref(seen);
 }
 
-static int compare_pages(const void *a, const void *b)
-{
-    return strcmp((*(const struct page *const *)a)->id, (*(const struct page *const *)b)->id);
-}
-
-static void sort_pages(struct catalogue *catalogue, struct arena *arena)
-{
-    const struct page **sorted =
-        arena_array(arena, catalogue->pages_len + 1, sizeof(const struct page *));
-    for (size_t i = 0; i < catalogue->pages_len; i++) {
-        sorted[i] = &catalogue->pages[i];
-    }
-    qsort(sorted, catalogue->pages_len, sizeof(const struct page *), compare_pages);
-    catalogue->pages_by_id = sorted;
-}
-
 static enum status load_rows(const struct mechanism *const *features,
                              const struct content_row *rows, size_t n, struct row_source source,
                              int64_t revision, struct arena *arena, struct catalogue *out,
@@ -353,7 +338,7 @@ static enum status load_rows(const struct mechanism *const *features,
     size_t len = parse_rows(&reader, rows, n, source, parsed);
     check_ids(&reader, parsed, len);
     read_lists(&reader, parsed, len, &catalogue);
-    sort_pages(&catalogue, arena);
+    id_index_update(&catalogue, arena);
     errands_link(&catalogue, arena);
     mark_used_photos(parsed, len, &catalogue);
     complete_services(&catalogue);
@@ -362,6 +347,7 @@ static enum status load_rows(const struct mechanism *const *features,
     keep_subjects(arena, rows, n, &catalogue);
     read_subject_references(&reader, parsed, len, &catalogue);
     read_groupables(&reader, parsed, len, &catalogue);
+    id_index_update(&catalogue, arena);
     size_t count;
     const struct parsed *run = rows_of(parsed, len, CONTENT_LIMITS, &count);
     read_limits(&reader, run, count, &catalogue);

@@ -6,6 +6,7 @@
 #include "base/utf8.h"
 #include "core/content/catalogue/catalogue_read.h"
 #include "core/content/catalogue/ended.h"
+#include "core/content/catalogue/id_index.h"
 #include "core/content/catalogue/services.h"
 #include "core/i18n/text.h"
 
@@ -69,7 +70,9 @@ void groups_read_tile(struct reader *reader, const json_t *row, struct menu_item
 const struct groupable *groups_find(const struct catalogue *catalogue, enum content_kind kind,
                                     const char *id)
 {
-    for (size_t i = 0; i < catalogue->groupables_len; i++) {
+    for (size_t i = 0;
+         (i = id_index_next(catalogue, INDEXED_GROUPABLES, id, i)) < catalogue->groupables_len;
+         i++) {
         if (catalogue->groupables[i].kind == kind && str_equal(catalogue->groupables[i].id, id)) {
             return &catalogue->groupables[i];
         }

@@ -35,6 +35,8 @@ struct listing {
     const char *category;            /* "" for all */
     const struct category *namesake; /* of that category, or NULL */
     const struct menu_item *tile;    /* whose group is shown, or NULL */
+    struct row *rows;                /* of the listed entries, in their order */
+    size_t rows_n;
 };
 
 static struct entry make_entry(const struct app_setup *setup, const struct groupable *thing)
@@ -221,15 +223,18 @@ static void put_kinds(const struct canvas *canvas, const struct listing *listing
 }
 
 /* A service and an unrelated request may have the same id. */
-static bool is_id_taken(const struct listing *listing, const struct entry *entry)
+static bool is_id_taken(const struct catalogue *catalogue, const struct listing *listing,
+                        const struct entry *entry)
 {
-    if (comes_first(listing, entry)) {
+    const char *id = entry->thing->id;
+    if (comes_first(listing, entry) || catalogue_find_service(catalogue, id) == NULL ||
+        catalogue_find_request(catalogue, id) == NULL) {
         return false;
     }
     for (size_t i = 0; i < listing->n; i++) {
         const struct entry *other = &listing->entries[i];
         if (comes_first(listing, other) && is_service_or_form(other) &&
-            str_equal(other->thing->id, entry->thing->id) && passes_filter(listing, other)) {
+            str_equal(other->thing->id, id) && passes_filter(listing, other)) {
             return true;
         }
     }
@@ -264,7 +269,7 @@ static struct row entry_row(const struct canvas *canvas, const struct listing *l
     const char *id =
         is_service_or_form(entry)
             ? arena_printf(canvas->arena, "item.%s%s", thing->id,
-                           is_id_taken(listing, entry) ? ".2" : "")
+                           is_id_taken(canvas->app->setup.catalogue, listing, entry) ? ".2" : "")
             : arena_printf(canvas->arena, "item.%s.%s", content_kind_word(thing->kind), thing->id);
     return (struct row){
         .tap = {.id = id, .action = {ACT_GO, screens[thing->kind], thing->id}},
@@ -341,8 +346,7 @@ static void put_tiles(struct column *column, const struct row *rows, size_t n)
     }
 }
 
-static void put_entries(const struct canvas *canvas, const struct listing *listing,
-                        struct column *column)
+static void fill_rows(const struct canvas *canvas, struct listing *listing)
 {
     const char *filter = listing->category;
     struct row *rows = arena_array(canvas->arena, listing->n + 1, sizeof *rows);
@@ -370,11 +374,18 @@ static void put_entries(const struct canvas *canvas, const struct listing *listi
             }
         }
     }
-    if (n == 0) {
+    listing->rows = rows;
+    listing->rows_n = n;
+}
+
+static void put_entries(const struct canvas *canvas, const struct listing *listing,
+                        struct column *column)
+{
+    if (listing->rows_n == 0) {
         column_banner(column,
                       &(struct banner){TONE_BLUE, "info", T(canvas, MSG_CATALOGUE_NONE), NULL});
     } else {
-        put_tiles(column, rows, n);
+        put_tiles(column, listing->rows, listing->rows_n);
     }
 }
 
@@ -388,7 +399,7 @@ static const char *say_title(const struct canvas *canvas, const struct listing *
 
 static void body(const struct canvas *canvas, struct column *column)
 {
-    struct listing *listing = listing_of(canvas);
+    const struct listing *listing = canvas->subject;
     column_title_search(column, say_title(canvas, listing));
     if (listing->tile == NULL) {
         put_kinds(canvas, listing, column);
@@ -401,7 +412,7 @@ static void body(const struct canvas *canvas, struct column *column)
  * which in large type would take half of the first page. */
 static void body_filters_last(const struct canvas *canvas, struct column *column)
 {
-    struct listing *listing = listing_of(canvas);
+    const struct listing *listing = canvas->subject;
     column_title_search_brief(column, say_title(canvas, listing));
     column_content(column);
     put_entries(canvas, listing, column);
@@ -427,7 +438,10 @@ static void view(const struct app *app, struct canvas *canvas)
         .icon = "ticket",
     };
     chrome_bottom(canvas, &rest, &mine, 1);
-    canvas->is_beside = find_group_tile(app) == NULL;
+    struct listing *listing = listing_of(canvas);
+    fill_rows(canvas, listing);
+    canvas->subject = listing;
+    canvas->is_beside = listing->tile == NULL;
     bool has_filters_last = canvas->is_beside && app_location(app)->arg == FILTERED_BY_TILE &&
                             app->style.type_scale == SCALE_LARGE &&
                             chrome_count_pages(canvas, rest, body) > 1;
