@@ -3,14 +3,14 @@
     screen.py screen|tap|idle|publish     prints {"text": tables in Markdown, "figures": {...}}
     screen.py speech                      the same for speech.py
     screen.py against CHECKOUT            the same for our kiosk, that checkout's and the floors
-    screen.py starts CHECKOUT             the same with more starts, fewer taps and no tour
+    screen.py starts CHECKOUT             the same with more starts, and no tour or visits
 
 Screen and tap are measured from outside by the harness in uibench/, which is built when it is
 needed: start to content, button release to changed pixels, CPU and memory. Tap stands beside the
 floor of a client that puts a whole frame drawn beforehand; screen beside all peers of uibench, in
 the same run. Where to tap is asked of the terminal itself. The terminal starts on data that were
 loaded before, as it does every morning. The start is compared with a bare SDL2 program, and
-tour.py adds the most expensive touches.
+tour.py adds the most expensive touches. visits.py measures the memory in use.
 """
 import json
 import os
@@ -24,6 +24,7 @@ import time
 
 import speech
 import tour
+import visits
 from members import MemberTest
 from stage import BIN, CONTENT, ROOT, Stage, wait_until
 from uibench import peers
@@ -40,8 +41,10 @@ OURS, FLOOR, FLOORS = "yizhan", "xshm", ("yizhan", "xshm", "xrect", "sdl2")
 SDL_FLOOR = "sdl2"
 # The start in times SDL_FLOOR, the tap in times FLOOR, and the memory after the taps.
 START_GOAL, TAP_GOAL, PSS_GOAL_MB = 1.4, 1.15, 38
+# The example station's memory in use.
+IN_USE_GOAL_MB = 70
 OTHER = "other"
-AGAINST_ROUNDS, AGAINST_TAPS, AGAINST_IDLE_S = 5, 50, 10
+AGAINST_ROUNDS, AGAINST_TAPS, AGAINST_IDLE_S = 5, 20, 10
 # One start varies by a fifth, so a small difference needs more rounds.
 STARTS_ROUNDS, STARTS_TAPS = 7, 6
 ITEMS_FEWEST = 4  # what a list has at least
@@ -145,7 +148,7 @@ class Bench:
 
     def run(self, name, command, taps=TAPS, cpu_taps=CPU_TAPS):
         return figures_of(name, self.start(
-            name, command, "--taps", str(taps), "--cpu-taps", str(cpu_taps), "--settle", "1500",
+            name, command, "--taps", str(taps), "--cpu-taps", str(cpu_taps),
             # Harness, X server and program alike before whatever else the machine does.
             *(["--nice", "-15"] if os.geteuid() == 0 else [])))
 
@@ -252,6 +255,33 @@ def tour_table(tours, floor_ms):
     return text + "\nThe goal is that no wait is longer than a frame at 60 Hz, which is 16.7 ms.\n"
 
 
+# ---- memory in use ----
+
+def run_visits(kiosks, meanwhile=lambda: None):
+    """kiosks: as for run_tours. Returns the table and the figures. `meanwhile` is called once
+    during the visits, which need no quiet machine."""
+    say("the timings are complete; %d visits follow at each of two stations" % visits.VISITS)
+    found = {"example": visits.measure(
+        {name: (programs, find_in(checkout, "example", "kiosk-config"))
+         for name, (programs, checkout) in kiosks.items()}, meanwhile)}
+    found["centre"] = visits.measure(
+        {name: (programs, "centre") for name, (programs, _) in kiosks.items()})
+    keys = ("pss", "rss", "anonymous", "peak_rss", "search_page_ms", "first_letter_ms")
+    text = ("\nIn use: a kiosk with a hub, at rest after %d visits that read, file, book and"
+            " search. Memory is in MB. The times are the CPU of all threads, in ms.\n\n"
+            "| | | PSS | RSS | anonymous | peak RSS | the search page | its first letter |"
+            " requests | bookings |\n|---|---|%s\n" % (visits.VISITS, "---:|" * 8))
+    for station, of in found.items():
+        for name, one in of.items():
+            text += "| %s | %s | %s | %d | %d |\n" % (
+                station, name, " | ".join("%.1f" % one[key] for key in keys), one["requests"],
+                one["bookings"])
+        if OTHER in of:
+            text += "| | ours ÷ other | %s | | |\n" % " | ".join(
+                "%.2f" % (of[OURS][key] / of[OTHER][key]) for key in keys)
+    return text + "\nThe goal is a PSS of %d MB at the example.\n" % IN_USE_GOAL_MB, found
+
+
 # ---- screen ----
 
 def commands_of(bench):
@@ -312,7 +342,9 @@ def screen():
                        TAPS, ROUNDS))
     text += screen_table(found, absent) + screen_goals(found, ratios)
     text += tour_table(tours, found[FLOOR]["p50_ms"])
-    return text, {**found, "absent": absent, "of_floor": ratios, "tour": tours}
+    in_use_text, in_use = run_visits({OURS: (BIN, ROOT)})
+    return text + in_use_text, {**found, "absent": absent, "of_floor": ratios, "tour": tours,
+                                "in_use": in_use}
 
 
 # ---- against another kiosk ----
@@ -335,7 +367,16 @@ def against(checkout, rounds=AGAINST_ROUNDS, taps=AGAINST_TAPS, has_tour=True):
                     OTHER: bench.add_kiosk(OTHER, os.path.dirname(program), content),
                     FLOOR: bench.peers[FLOOR], SDL_FLOOR: bench.peers[SDL_FLOOR]}
         runs = rounds_of(bench, commands, rounds, taps=taps, cpu_taps=0)
-        idle_of = bench.idle(commands, AGAINST_IDLE_S)
+        idle_of = {}
+
+        def watch_idle():
+            idle_of.update(bench.idle(commands, AGAINST_IDLE_S))
+        if has_tour:
+            kiosks = {OURS: (BIN, ROOT), OTHER: (os.path.dirname(program), checkout)}
+            tours = run_tours(kiosks)
+            in_use_text, in_use = run_visits(kiosks, watch_idle)
+        else:
+            watch_idle()
     text = ("\n## Screen: ours, the kiosk of %s and the floors at %d×%d under Xvfb\n\n"
             "Medians of %d rounds with %d taps each. Ratios are taken within a round.\n\n"
             "| | start, ms | ÷ xshm | ÷ sdl2 | tap p50, ms | ÷ xshm | missed | PSS at start, MB |"
@@ -357,8 +398,8 @@ def against(checkout, rounds=AGAINST_ROUNDS, taps=AGAINST_TAPS, has_tour=True):
         START_GOAL, TAP_GOAL, PSS_GOAL_MB)
     if not has_tour:
         return text, found
-    tours = run_tours({OURS: (BIN, ROOT), OTHER: (os.path.dirname(program), checkout)})
-    return text + tour_table(tours, found[FLOOR]["p50_ms"]), {**found, "tour": tours}
+    text += tour_table(tours, found[FLOOR]["p50_ms"]) + in_use_text
+    return text, {**found, "tour": tours, "in_use": in_use}
 
 
 # ---- idle ----

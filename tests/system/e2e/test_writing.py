@@ -160,6 +160,25 @@ class WritingTest(StageTest):
         return sum(int(to, 16) - int(start, 16) for start, to in
                    re.findall(r"^(\w+)-(\w+) .*libime/zh_CN", maps, re.MULTILINE))
 
+    def test_memory_is_given_back_however_the_visitor_leaves(self):
+        kiosk = self.stage.start_kiosk()
+        maps = pathlib.Path(f"/proc/{kiosk.process.pid}/smaps")
+
+        def count_kb():
+            """What the kiosk holds of the pinyin model, the fonts and the icons."""
+            size = r"(?:\.lm|\.ttc|icons\.bin)\n(?:.*\n)*?Rss: +(\d+)"
+            return sum(map(int, re.findall(size, maps.read_text())))
+
+        for way_out in ("nav.end", "nav.home"):
+            kiosk.tap("home.search")
+            self.keys(kiosk, "lifa")
+            self.assertGreater(count_kb(), 1000)
+            kiosk.tap(way_out)
+            self.stage.clocks.pass_s(61)
+            kiosk.settled()
+            wait_until(lambda: count_kb() < 1000,
+                       "the memory to be given back after " + way_out)
+
 
 if __name__ == "__main__":
     ending.main()
