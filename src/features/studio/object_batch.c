@@ -55,15 +55,22 @@ const json_t *objects_published_content(const struct studio *studio)
     return studio->base;
 }
 
-struct object_sentences objects_foresee_batch(const struct studio *studio, struct store *store,
-                                              const json_t *after, enum lang lang,
-                                              struct arena *arena)
+struct studio *objects_open_trial(const struct studio *studio, struct store *store,
+                                  const json_t *after)
 {
     const struct studio_world world = {store, .now = studio->now};
     struct studio *trial = NULL;
     studio_open(&world, &studio->member, studio->station, &trial);
     studio_step_to(trial, edits_between(studio->features, studio->base, after));
     studio_follow(trial, &world);
+    return trial;
+}
+
+struct object_sentences objects_foresee_batch(const struct studio *studio, struct store *store,
+                                              const json_t *after, enum lang lang,
+                                              struct arena *arena)
+{
+    struct studio *trial = objects_open_trial(studio, store, after);
     struct object_sentences affected = objects_affected(trial, lang, arena);
     studio_close(trial);
     return affected;

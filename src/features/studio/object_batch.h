@@ -29,6 +29,10 @@ void objects_append_tile(const struct studio *studio, json_t *after, const struc
                          enum visitor visitor, struct arena *arena);
 /* The content without the draft. */
 const json_t *objects_published_content(const struct studio *studio);
+/* Opens a second studio whose draft is this copy, and which is never stored. The caller closes it
+ * with studio_close. */
+struct studio *objects_open_trial(const struct studio *studio, struct store *store,
+                                  const json_t *after);
 /* Says what objects_affected would say if this copy were the draft, and changes nothing. */
 struct object_sentences objects_foresee_batch(const struct studio *studio, struct store *store,
                                               const json_t *after, enum lang lang,

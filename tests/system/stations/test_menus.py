@@ -7,6 +7,7 @@ import html
 import re
 
 import ending
+import sampling
 import stations
 from ledger_forms import fill
 from system.stations import test_programmes
@@ -151,6 +152,64 @@ class Forms(MenuTest):
                    if f"request/{value}" in objects or f"jot/{value}" in objects]
         self.assertCountEqual([value for value, _ in offered], public)
         self.assertEqual(len({label for _, label in offered}), len(offered), offered)
+
+    def test_a_service_makes_its_form(self):
+        form = self.send(self.open("content/service/new"), {
+            "name": "代收快递", "line": "放在服务台", "category": "daily", "cost": "免费",
+            "target": "request", "ref": "_new"})
+        shown = read_form(expect(form, "再和它一起发布"), EDITOR)[1]
+        self.assertEqual((shown["f.name"], shown["f.cost"]), ("代收快递", "免费"))
+        self.manager.publish(self.send(form, {
+            "category": read_options(form, "f.category")[0][0], "fields.0.label": "哪家快递",
+            "fields.0.kind": "text", "urgencies.0.name": "一般", "urgencies.0.promise": "2 天办好",
+            "urgencies.0.within.n": "2"}))
+        service, request = self.find("service", "代收快递"), self.find("request", "代收快递")
+        self.assertEqual((service["target"], service["ref"]), ("request", request["id"]))
+
+    def test_a_ready_made_event_opens_as_its_filled_form(self):
+        offers = self.client.get(f"/counter/content?station={self.own.id}&words=%E7%90%86%E5%8F%91")
+        form = self.client.get(next(link for link in offers.links if "services.haircut?" in link))
+        shown = read_form(form, EDITOR)[1]
+        self.assertIn("理发", shown["f.name"])
+        self.assertEqual((shown["f.starts"], [name for name in shown if "weekdays" in name]), ("", []))
+        self.assertNotIn("还没发布", self.read("/content"))
+        for link in form.links:
+            if "/content/" in link:
+                self.assertEqual(self.client.get(link).status, 200, link)
+        follow = re.search(r'data-follow="([^"]*)"', text(form))[1]
+        expect(submit(self.client, form, EDITOR, {"f.repeat.weekdays.thu": "1", "f.starts": "9:00",
+                                                  "f.ends": "11:30"}, follow), "1月14日")
+        expect(self.send(form, {}), 'id="error-starts"')
+        self.manager.publish(self.send(form, {
+            "name": "便民理发", "repeat.weekdays.thu": "1", "starts": "9:00", "ends": "11:30",
+            "turn_minutes": "30", "turn_minutes.people": "2", "not_done": "请提前洗好头"}))
+        event = self.find("series", "便民理发")
+        self.assertEqual((event["repeat"]["weekdays"], event["capacity"]), (["thu"], 10))
+        self.assertNotRegex(str(event) + str(self.find("service", "便民理发")), "16 |10 日|8:30")
+        self.assertEqual(self.find("service", "便民理发")["ref"], event["id"])
+        expect(self.open("programmes/services.haircut/stop"), "随时可以再开")
+
+    def test_each_ready_made_form_can_be_published(self):
+        """Each programme on offer is opened, and those with the editor's form are sent."""
+        links = {link for group in self.open("content").links if "group=" in group
+                 for link in self.client.get(group).links if "/programmes/form/" in link}
+        opened = 0
+        for link in sorted(links)[::16 if sampling.IS_SAMPLE else 1]:
+            form = self.client.get(link)
+            self.assertEqual(form.status, 200, link)
+            if EDITOR in text(form):
+                with self.subTest(link):
+                    times = {"repeat.weekdays.thu": "1", "repeat.dates": "1月21日", "starts": "9:00",
+                             "ends": "11:00"} if 'name="f.closes_minutes' in text(form) else {}
+                    review = self.send(form, times)
+                    if EDITOR in text(review):  # A warning stops the form once.
+                        self.assertNotIn('id="problems"', text(review), read_words(
+                            cut(text(review), 'class="error"', "</p>")))
+                        review = self.send(review, {})
+                    expect(review, 'data-part="publish"')
+                    opened += 1
+        print(f"\n{opened} of the {len(links)} programmes on offer were sent as a filled form")
+        self.assertGreater(opened, 0)
 
 
 if __name__ == "__main__":

@@ -32,8 +32,12 @@ static bool parse(struct editor_place *place)
     place->id = at;
     bool is_errand = place->kind == CONTENT_PAGE && place->page == EDITOR_NEW &&
                      str_equal(at, EDITOR_NEW_ERRAND);
+    bool is_for_service = place->kind == CONTENT_REQUEST && place->page == EDITOR_NEW &&
+                          str_starts(at, EDITOR_NEW_FOR_SERVICE) &&
+                          id_is_valid(at + strlen(EDITOR_NEW_FOR_SERVICE));
     return place->kind < CONTENT_KIND_COUNT && str_equal(place_page_word(place->page), word) &&
-           (place->page > EDITOR_NEW ? id_is_valid(at) : at[0] == '\0' || is_errand);
+           (place->page > EDITOR_NEW ? id_is_valid(at)
+                                     : at[0] == '\0' || is_errand || is_for_service);
 }
 
 static bool is_allowed(const struct editor_place *place)

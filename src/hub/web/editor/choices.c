@@ -10,7 +10,7 @@
 #include "core/staff/member.h"
 #include "features/stats/indicators/measure_list.h"
 #include "features/studio/object_batch.h"
-#include "hub/web/editor/sheet.h"
+#include "hub/web/editor/service_form.h"
 
 enum { CHOICES_LEAST = 16 };
 
@@ -120,6 +120,11 @@ static void add_targets(const struct sheet *sheet, struct level level, struct ch
 {
     struct choices forms = {0};
     add_objects(sheet, &forms, KIND(REQUEST));
+    if (sheet->kind == CONTENT_SERVICE && objects_may_create(sheet->studio, CONTENT_REQUEST)) {
+        add(sheet, choices,
+            (struct choice){SERVICE_FORM_NEW, text_get(sheet->lang, MSG_EDITOR_NEW_FORM),
+                            content_kind_word(CONTENT_REQUEST)});
+    }
     for (size_t i = 0; i < forms.n; i++) {
         if (is_public_form(sheet, forms.all[i].value) ||
             str_equal(forms.all[i].value, json_word(level.seen, "ref"))) {

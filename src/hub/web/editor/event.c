@@ -348,7 +348,8 @@ static void put_service(struct sheet *sheet, struct html *html)
     for (size_t i = 0; i < n; i++) {
         json_t *service = objects_get(sheet->studio, CONTENT_SERVICE, all[i].id);
         struct object_entry category;
-        if (all[i].may_edit && str_equal(json_word(service, "ref"), json_word(sheet->seen, "id")) &&
+        if (all[i].may_edit && all[i].state != OBJECT_NEW &&
+            str_equal(json_word(service, "ref"), json_word(sheet->seen, "id")) &&
             follow_is_part_of_event(objects_content(sheet->studio), all[i].id) &&
             objects_find(sheet->studio, CONTENT_CATEGORY, json_word(service, "category"),
                          sheet->lang, sheet->arena, &category)) {

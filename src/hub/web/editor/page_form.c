@@ -12,11 +12,13 @@
 #include "core/i18n/opening_words.h"
 #include "core/staff/station_choice.h"
 #include "features/studio/drafts.h"
+#include "features/studio/event_defaults.h"
 #include "features/studio/object_batch.h"
 #include "features/studio/object_scope.h"
 #include "hub/form/form.h"
 #include "hub/web/editor/editor.h"
 #include "hub/web/editor/place.h"
+#include "hub/web/editor/service_form.h"
 #include "hub/web/editor/sheet.h"
 #include "hub/web/frame.h"
 #include "hub/web/pictures/pictures.h"
@@ -47,7 +49,10 @@ static bool has_tab(const struct editor_place *place)
 static struct web_draft find_draft(const struct editor_place *place)
 {
     struct turn *turn = place->turn;
-    const char *link = place_link(place, place->page, place->id);
+    const char *link = place->ready_made != NULL
+                           ? arena_printf(turn->arena, "%s?station=%s", place->ready_made->path,
+                                          place->sitting->station)
+                           : place_link(place, place->page, place->id);
     const char *titles[LANG_COUNT];
     if (has_tab(place)) {
         link = counter_add_query(turn->arena, link, arena_printf(turn->arena, "tab=%s", turn->tab));
@@ -64,10 +69,37 @@ static struct web_draft find_draft(const struct editor_place *place)
 
 /* ---- the sheet ---- */
 
+static const struct studio *find_studio(const struct editor_place *place)
+{
+    return place->ready_made != NULL ? place->ready_made->trial : place->sitting->studio;
+}
+
+/* The days and hours of a ready-made event are the example's, so the form asks for them anew.
+ * The booking rules that depend on them are derived as for a new event. */
+static void forget_times(struct sheet *sheet)
+{
+    const char *name = NULL;
+    json_t *value = NULL;
+    void *next = NULL;
+    char today[DATE_TEXT_SIZE];
+    bool is_dated = str_equal(values_get(sheet->values, "repeat.every"), "date");
+    json_object_foreach_safe(sheet->values, next, name, value)
+    {
+        if (values_is_within(name, "repeat") ||
+            key_list_has("starts ends kiosk_places opens_days", name)) {
+            json_object_del(sheet->values, name);
+        }
+    }
+    date_write(sheet->today, today);
+    values_set(sheet->values, "repeat.every", is_dated ? "date" : "week");
+    values_set(sheet->values, "repeat.from", today);
+    values_set(sheet->values, "repeat.skip_holidays", "1");
+}
+
 static json_t *get_original(const struct editor_place *place, const struct shape *shape)
 {
     json_t *object =
-        place->is_found ? objects_get(place->sitting->studio, place->kind, place->id) : NULL;
+        place->is_found ? objects_get(find_studio(place), place->kind, place->id) : NULL;
     const char *own = place->page == EDITOR_COPY ? key_form_of(shape).automatic : "";
     for (const char *key; (key = key_list_next(&own, place->turn->arena)) != NULL;) {
         json_object_del(object, key);
@@ -97,7 +129,7 @@ static struct sheet *open_sheet(const struct editor_place *place, const char *se
                             .lists = lists,
                             .arena = turn->arena,
                             .store = turn->store,
-                            .studio = place->sitting->studio,
+                            .studio = find_studio(place),
                             .station = place->sitting->station,
                             .lang = turn->lang,
                             .today = day_of_instant(env->wall(env->ctx)),
@@ -115,6 +147,10 @@ static struct sheet *open_sheet(const struct editor_place *place, const char *se
         if (sheet->kind == CONTENT_NOTICE && sent[0] == '\0') {
             sheet_fill_outage(sheet);
         }
+        if (sheet->kind == CONTENT_SERIES && place->ready_made != NULL) {
+            forget_times(sheet);
+        }
+        service_form_fill(place, sheet);
         json_object_update(sheet->values, typed);
         json_decref(typed);
     }
@@ -153,9 +189,12 @@ static struct object_change read_change(const struct editor_place *place, struct
     if (sheet->kind == CONTENT_NOTICE) {
         sheet_settle_outage(sheet, true);
     }
-    *object = sheet_read(sheet);
+    *object = service_form_is_wanted(sheet) ? service_form_read_service(sheet) : sheet_read(sheet);
     if (sheet->kind == CONTENT_NOTICE) {
         sheet_store_outage(sheet, *object);
+    }
+    if (sheet->kind == CONTENT_SERIES && place->ready_made != NULL) {
+        event_defaults_complete(*object, sheet->today);
     }
     struct object_change change = {.kind = place->kind,
                                    .id = sheet->is_new ? NULL : place->id,
@@ -209,6 +248,7 @@ static struct preview_subject try_sheet(const struct editor_place *place, struct
         sheet_add_problem(sheet, "zh", text_get(sheet->lang, MSG_LEDGER_MISSING));
     }
     json_decref(object);
+    service_form_attach(place, *content, result.id);
     return (struct preview_subject){
         .studio = sheet->studio,
         .kind = is_for_staff(sheet) ? CONTENT_JOT : place->kind,
@@ -216,7 +256,9 @@ static struct preview_subject try_sheet(const struct editor_place *place, struct
         .content = *content,
         .is_incomplete = result.errors > 0 || sheet->problems_len > conflicts,
         .form = FORM_ID,
-        .follow = arena_printf(sheet->arena, EDITOR_FOLLOW "/%s", place->turn->rest)};
+        .follow = place->ready_made != NULL
+                      ? place->ready_made->follow
+                      : arena_printf(sheet->arena, EDITOR_FOLLOW "/%s", place->turn->rest)};
 }
 
 /* ---- the page ---- */
@@ -367,8 +409,10 @@ static void put_form(const struct editor_place *place, struct sheet *sheet, stru
     html_write(
         html,
         "<form method=\"post\" id=\"" FORM_ID "\" class=\"card editor\" autocomplete=\"off\""
-        " action=\"" COUNTER_ROOT COUNTER_CONTENT "/%s\"%a>",
-        place->turn->rest,
+        " action=\"" COUNTER_ROOT "%s\"%a>",
+        ENCODED(place->ready_made != NULL
+                    ? place->ready_made->path
+                    : arena_printf(html->arena, COUNTER_CONTENT "/%s", place->turn->rest)),
         html_attribute(html, "data-point-at",
                        place->kind == CONTENT_PLAN ? html_say(html, MSG_EDITOR_POINT_AT) : NULL));
     html_hidden(html, "token", html->token);
@@ -391,6 +435,7 @@ static void put_form(const struct editor_place *place, struct sheet *sheet, stru
     }
     html_hidden(html, WARNED, warned);
     put_notes(sheet, html);
+    service_form_put_note(place, html);
     if (sheet->kind == CONTENT_STATION &&
         objects_may_edit_key(sheet->studio, sheet->kind, "week")) {
         put_week(sheet, html);
@@ -454,11 +499,16 @@ static bool lists_notices(const struct editor_place *place)
     return place->kind == CONTENT_NOTICE && place->page == EDITOR_NEW;
 }
 
-static void put_head(const struct editor_place *place, const struct sheet *sheet, struct html *html)
+static void begin_head(const struct editor_place *place, const struct sheet *sheet,
+                       struct html *html)
 {
-    const char *event = place->kind == CONTENT_SERIES && !sheet->is_new ? place->id : "";
     bool is_look = place->kind == CONTENT_LOOK;
     bool is_errand = sheet->shape->form != NULL;
+    if (place->ready_made != NULL) {
+        place_begin_head(place, html, place_start(place), html_say(html, MSG_EDITOR_TITLE),
+                         place->ready_made->title);
+        return;
+    }
     place_begin_head(place, html,
                      is_errand ? arena_printf(html->arena, "/errands?station=%s", sheet->station)
                      : is_look || lists_notices(place) ? NULL
@@ -470,6 +520,14 @@ static void put_head(const struct editor_place *place, const struct sheet *sheet
                      : sheet->is_new && is_errand ? html_say(html, MSG_ERRAND_PAGE_ADD)
                      : sheet->is_new              ? place_say_new(place, html->lang)
                                                   : place->entry.name);
+}
+
+static void put_head(const struct editor_place *place, const struct sheet *sheet, struct html *html)
+{
+    const char *event = place->kind == CONTENT_SERIES && !sheet->is_new && place->ready_made == NULL
+                            ? place->id
+                            : "";
+    begin_head(place, sheet, html);
     /* Enter in a field presses the form's first button, which only checks. */
     html_write(html,
                "<div class=\"line\"><button form=\"" FORM_ID
@@ -508,12 +566,7 @@ static enum counter_next put_page(const struct editor_place *place, struct sheet
     put_head(place, sheet, &html);
     if (place->kind == CONTENT_LOOK) {
         editor_put_unpublished(place, &html);
-        form = html_format(
-            &html,
-            "<div class=\"stack station-look\">%s<p>%s <a href=\"" COUNTER_ROOT COUNTER_CONTENT
-            "/notice?station=%s\">%s</a></p></div>",
-            form, html_say(&html, MSG_NOTICE_FORM_POSTERS), sheet->station,
-            html_say(&html, MSG_EDITOR_NEW_NOTICE));
+        form = html_format(&html, "<div class=\"stack station-look\">%s</div>", form);
     } else if (lists_notices(place)) {
         editor_put_unpublished(place, &html);
         mark = html_mark(&html);
@@ -650,11 +703,13 @@ static struct object_sentences list_known(const struct editor_place *place,
     return (struct object_sentences){known, n};
 }
 
-static enum saving put_object(const struct editor_place *place, struct sheet *sheet)
+/* `id` gets the id of the object. */
+static enum saving put_object(const struct editor_place *place, struct sheet *sheet,
+                              const char **id)
 {
     struct studio *studio = place->sitting->studio;
     json_t *content = NULL;
-    (void)try_sheet(place, sheet, &content);
+    *id = arena_strdup(sheet->arena, try_sheet(place, sheet, &content).id);
     if (content != NULL && sheet->kind == CONTENT_NOTICE) {
         sheet_keep_outage_english(sheet, content, place->id);
     }
@@ -668,7 +723,7 @@ static enum saving put_object(const struct editor_place *place, struct sheet *sh
 }
 
 static enum saving save(const struct editor_place *place, struct sheet *sheet,
-                        struct object_sentences *known)
+                        struct object_sentences *known, const char **id)
 {
     const char *form = place->turn->request->form;
     size_t len = 0;
@@ -683,7 +738,7 @@ static enum saving save(const struct editor_place *place, struct sheet *sheet,
     merged.values = json_copy(sheet->values);
     json_incref(merged.seen);
     catch_up(place, &merged);
-    enum saving saving = put_object(place, &merged);
+    enum saving saving = put_object(place, &merged, id);
     *known = list_known(place, &merged);
     close_sheet(&merged);
     return saving;
@@ -702,12 +757,14 @@ enum counter_next editor_take_form(const struct editor_place *place)
     struct object_sentences known = {0};
     bool is_to_review = str_equal(command, "publish") || is_to_post(place);
     enum saving saving = SAVING_REFUSED;
+    const char *id = NULL;
+    bool wants_form = service_form_is_wanted(sheet);
     size_t file_len = 0;
     (void)form_find(form, PICTURES_FILE_FIELD, &file_len);
     const char *query = file_len > 0 ? CHECKED "=" PICTURES_FILE_FIELD : CHECKED "=1";
     if (is_to_review || str_equal(command, "save") || place_find_onward(place) != NULL) {
         sheet_prune(sheet);
-        saving = save(place, sheet, &known);
+        saving = save(place, sheet, &known, &id);
         query = saving == SAVING_WARNED ? CHECKED "=" WARNED : query;
     } else if (strchr(command, ':') != NULL) {
         query = arena_printf(turn->arena, "focus=%s", sheet_rearrange(sheet, command));
@@ -720,6 +777,9 @@ enum counter_next editor_take_form(const struct editor_place *place)
     close_sheet(sheet);
     if (saving == SAVING_UNCHANGED) {
         counter_discard_draft(turn, draft.key);
+        if (wants_form && id != NULL) {
+            return service_form_go_on(place, id);
+        }
         if (is_to_post(place) && (!place->is_found || place->entry.state == OBJECT_PUBLISHED)) {
             return turn_go(turn, place_link(place, EDITOR_LIST, ""));
         }
@@ -734,5 +794,7 @@ enum counter_next editor_take_form(const struct editor_place *place)
     turn->job->uses_kept = true;
     (void)str_copy(turn->job->onward, sizeof turn->job->onward,
                    counter_add_query(turn->arena, draft.link, UNSTORED "=1"));
-    return is_to_post(place) ? place_publish(place, known) : place_go_on(place, is_to_review);
+    return wants_form          ? service_form_go_on(place, id)
+           : is_to_post(place) ? place_publish(place, known)
+                               : place_go_on(place, is_to_review);
 }

@@ -136,18 +136,23 @@ static enum counter_next leave(const struct editor_place *place, const char *lin
     return editing_go_to(turn, sitting, arena_printf(turn->arena, COUNTER_ROOT "%s", link));
 }
 
+enum counter_next place_continue_at(const struct editor_place *place, const char *link)
+{
+    studio_extend_draft(place->sitting->studio,
+                        arena_strndup(place->turn->arena, link, strcspn(link, "?")));
+    return leave(place, link);
+}
+
 enum counter_next place_go_on(const struct editor_place *place, bool is_to_review)
 {
-    struct arena *arena = place->turn->arena;
     const char *onward = place_find_onward(place);
     if (onward != NULL) {
-        studio_extend_draft(place->sitting->studio,
-                            arena_strndup(arena, onward, strcspn(onward, "?")));
+        return place_continue_at(place, onward);
     }
-    return leave(place, onward != NULL ? onward
-                        : is_to_review ? place_review_link(place)
-                                       : counter_add_query(
-                                             arena, place_link(place, EDITOR_LIST, ""), "saved=1"));
+    return leave(place, is_to_review
+                            ? place_review_link(place)
+                            : counter_add_query(place->turn->arena,
+                                                place_link(place, EDITOR_LIST, ""), "saved=1"));
 }
 
 enum counter_next place_publish(const struct editor_place *place, struct object_sentences known)

@@ -10,6 +10,17 @@ enum editor_page { EDITOR_LIST, EDITOR_NEW, EDITOR_COPY, EDITOR_EDIT, EDITOR_RET
 /* The id in the address of a new page that is an errand. No object can have it. */
 #define EDITOR_NEW_ERRAND "_errand"
 
+/* The id in the address of a new form for a service's button, before the service's id. */
+#define EDITOR_NEW_FOR_SERVICE "_for-"
+
+/* The form of an object that the draft gets only when the form is saved, together with the other
+ * objects of its ready-made programme. */
+struct editor_ready_made {
+    const struct studio *trial; /* has those objects */
+    const char *path, *follow;  /* the form's address and that of its preview, after COUNTER_ROOT */
+    const char *title;
+};
+
 struct editor_place {
     struct turn *turn;
     struct sitting *sitting;
@@ -18,6 +29,7 @@ struct editor_place {
     const char *id; /* "" for a list or a new object */
     bool is_found;  /* the draft has an object with this id */
     struct object_entry entry;
+    const struct editor_ready_made *ready_made; /* or NULL */
 };
 
 /* ---- place.c ---- */
@@ -47,6 +59,8 @@ void place_begin_head(const struct editor_place *place, struct html *html, const
 /* Notes that the form of this request has changed the draft, and goes on to the review page or to
  * the list. */
 enum counter_next place_go_on(const struct editor_place *place, bool is_to_review);
+/* The same for a change that the form at this address continues. */
+enum counter_next place_continue_at(const struct editor_place *place, const char *link);
 /* The same for a page that has shown the change. It is published at once, unless the review has a
  * warning other than the `known` ones. */
 enum counter_next place_publish(const struct editor_place *place, struct object_sentences known);

@@ -50,7 +50,8 @@ static bool enter(struct turn *turn, struct visit *visit)
         return false;
     }
     const char *link = arena_printf(turn->arena, HOURS_PAGE "?station=%s", sitting->station);
-    visit->draft = draft_for_page(&turn->author, link + 1, link, draft_title_of(MSG_HOURS_TITLE));
+    visit->draft =
+        draft_for_page(&turn->author, link + 1, link, draft_title_of(MSG_HOURS_CHANGE_WEEK));
     visit->station = copy_object(objects_content(sitting->studio), "station", sitting->station);
     visit->has_week = week_read_json(json_object_get(visit->station, "week"), &visit->week);
     if (!visit->has_week) {
@@ -162,14 +163,13 @@ enum counter_next hours_show(struct turn *turn)
     if (!enter(turn, &visit)) {
         return COUNTER_ANSWERS;
     }
-    const char *title = text_get(turn->lang, MSG_HOURS_TITLE), *fields = visit.draft.fields;
+    const char *title = text_get(turn->lang, MSG_HOURS_CHANGE_WEEK), *fields = visit.draft.fields;
     turn->query = strchr(visit.draft.link, '?');
     frame_begin(turn, &html, title, "editing");
-    place_begin_head(&visit.place, &html, NULL, NULL, title);
-    const char *rota = html_address(html.arena, COUNTER_ROOT COUNTER_LEDGER "/rota?station=%s",
-                                    visit.place.sitting->station);
-    html_button(&html, (struct web_button){html_say(&html, MSG_ROTA_TITLE), "users", .href = rota});
-    hours_put_closure_button(turn, &html, visit.place.sitting->station, "");
+    place_begin_head(
+        &visit.place, &html,
+        arena_printf(html.arena, COUNTER_LEDGER "/rota?station=%s", visit.place.sitting->station),
+        html_say(&html, MSG_HOURS_TITLE), title);
     html_button(&html, (struct web_button){html_say_at_station(&html, MSG_EDITOR_PUBLISH), "send",
                                            "primary", .more = ATTRIBUTES(" form=\"hours\"")});
     html_write(&html, "</div>");

@@ -80,6 +80,12 @@ static bool is_found(const struct examples *examples, const struct programme *pr
     return is;
 }
 
+static const char *link_form(const struct programme_page *page, const char *key)
+{
+    return arena_printf(page->turn->arena, COUNTER_ROOT PROGRAMMES_FORM "%s?station=%s", key,
+                        page->adoption.station);
+}
+
 static void put_offer(const struct programme_page *page, struct html *html,
                       const struct programme *programme)
 {
@@ -89,7 +95,8 @@ static void put_offer(const struct programme_page *page, struct html *html,
                        : row->is_stopped ? MSG_PROGRAMMES_RESTART
                                          : MSG_PROGRAMMES_CHANGE),
         .classes = row == NULL || row->is_stopped ? "little" : "little plain",
-        .href = programme_address(page, programme->key, ""),
+        .href = row == NULL ? link_form(page, programme->key)
+                            : programme_address(page, programme->key, ""),
         .after = html_some(html, "<span class=\"unseen\"> %s</span>", programme->name)};
     html_write(html, "<li><span class=\"grow\"><b>%s</b>%s%s</span>%s</li>\n", programme->name,
                html_some(html, " <span class=\"tag green\">%s</span>",
@@ -250,7 +257,7 @@ void programmes_put_found(struct turn *turn, struct html *html, const char *stat
             html_write(
                 html,
                 "<li><span class=\"grow\"><a class=\"open\" href=\"%s\">%s</a>%s</span></li>\n",
-                programme_address(&page, one->key, ""), one->name,
+                link_form(&page, one->key), one->name,
                 html_some(html, "<small>%s</small>", one->line));
             n++;
         }

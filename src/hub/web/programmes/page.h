@@ -7,6 +7,7 @@
 #include "hub/web/editor/place.h"
 #include "hub/web/frame.h"
 #include "hub/web/programmes/programmes.h"
+#include "service/setup/kinds.h"
 #include "service/setup/questions.h"
 #include "service/setup/stopping/stopping.h"
 
@@ -74,6 +75,19 @@ void programme_put_tiles(const struct programme_page *page, struct html *html,
 
 /* ---- offers.c, page_start.c, page_change.c and page_stop.c ---- */
 
+struct programme_addition {
+    struct addition addition;
+    json_t *roomier; /* the content that it was added to, if the first try left tiles out */
+    struct station_kinds kinds;
+};
+/* Adds or restarts the page's programme in a copy of the content. Returns false if it has made a
+ * refusal the answer. */
+bool programme_add(const struct programme_page *page, struct programme_addition *out);
+/* A new form must not promise somebody at hours when the station cannot be reached, and a new
+ * report promises no more than the station's other reports. */
+void programme_fit_to_hours(const struct programme_page *page, struct programme_addition *added);
+void programme_addition_fini(struct programme_addition *added);
+
 /* Whether the text has these words, whatever their case. */
 bool programme_has_words(const char *text, const char *words, struct arena *arena);
 /* Writes a box that searches both the station's programmes and those on offer. */
@@ -81,6 +95,10 @@ void programme_put_search(const struct programme_page *page, struct html *html, 
                           const char *anchor);
 /* Writes the cards of the empty forms and of the ready-made programmes. */
 void programme_put_additions(const struct programme_page *page, struct html *html);
+/* page_ready_made.c: passes the form of the programme turn->rest to one of the editor's pages. */
+enum counter_next
+programme_handle_ready_made(struct turn *turn,
+                            enum counter_next (*handle)(const struct editor_place *));
 enum counter_next programme_handle_start(const struct programme_page *page);
 enum counter_next programme_handle_change(const struct programme_page *page);
 enum counter_next programme_handle_stop(const struct programme_page *page);

@@ -9,19 +9,17 @@
 enum { UNAVAILABLE = 503 };
 
 struct start {
-    struct addition addition;
-    json_t *roomier; /* the content that it was added to, if the first try left tiles out */
+    struct programme_addition added;
     struct questions questions; /* A programme that restarts has its facts already. */
     struct programme_tiles tiles;
     bool is_answered;
     const char *stamp; /* "" until it is answered */
 };
 
-/* A new form must not promise somebody at hours when the station cannot be reached, and a new
- * report promises no more than the station's other reports. */
-static void fit_to_hours(const struct programme_page *page, const struct station_kinds *kinds,
-                         json_t *content)
+void programme_fit_to_hours(const struct programme_page *page, struct programme_addition *added)
 {
+    const struct station_kinds *kinds = &added->kinds;
+    json_t *content = added->addition.content;
     const struct station *station =
         catalogue_find_station(store_catalogue(page->turn->store), page->adoption.station);
     if (station->week == NULL) {
@@ -40,27 +38,44 @@ static void fit_to_hours(const struct programme_page *page, const struct station
     }
 }
 
-static struct start make_start(const struct programme_page *page, const struct station_kinds *kinds)
+bool programme_add(const struct programme_page *page, struct programme_addition *out)
 {
-    struct start start = {stopping_start(&page->adoption, page->key), .is_answered = true};
-    size_t left_out = json_array_size(start.addition.left_out);
+    *out = (struct programme_addition){0};
+    if (kinds_read(page->turn->arena, &out->kinds) != OK) {
+        counter_refuse(page->turn, UNAVAILABLE, MSG_PROGRAMMES_UNREADABLE);
+        return false;
+    }
+    out->addition = stopping_start(&page->adoption, page->key);
+    size_t left_out = json_array_size(out->addition.left_out);
     if (left_out > 0) {
         struct adoption again;
-        start.roomier =
-            objects_make_room(page->place.sitting->studio, start.addition.content, left_out);
-        adoption_begin(&again, page->adoption.examples, page->adoption.station, start.roomier);
-        addition_fini(&start.addition);
-        start.addition = stopping_start(&again, page->key);
+        out->roomier =
+            objects_make_room(page->place.sitting->studio, out->addition.content, left_out);
+        adoption_begin(&again, page->adoption.examples, page->adoption.station, out->roomier);
+        addition_fini(&out->addition);
+        out->addition = stopping_start(&again, page->key);
     }
+    return true;
+}
+
+void programme_addition_fini(struct programme_addition *added)
+{
+    addition_fini(&added->addition);
+    json_decref(added->roomier);
+}
+
+static struct start make_start(const struct programme_page *page, struct programme_addition added)
+{
+    struct start start = {added, .is_answered = true};
     /* The stamp leaves out the member's own answers, which cannot surprise them. */
-    const char *stamp = programme_stamp_change(page, start.addition.content);
+    const char *stamp = programme_stamp_change(page, start.added.addition.content);
     if (page->row == NULL) {
         start.questions = questions_list(&page->examples, page->programme, page->turn->lang);
         start.questions.station = page->station;
         bool is_sent = question_fields_take(page->turn, &start.questions);
-        start.is_answered = questions_fill(&start.questions, start.addition.content);
-        fit_to_hours(page, kinds, start.addition.content);
-        start.tiles = programme_add_tiles(page, start.addition.content);
+        start.is_answered = questions_fill(&start.questions, start.added.addition.content);
+        programme_fit_to_hours(page, &start.added);
+        start.tiles = programme_add_tiles(page, start.added.addition.content);
         for (size_t i = 0; !is_sent && i < start.questions.n; i++) {
             start.questions.all[i].problem = NULL;
         }
@@ -127,7 +142,7 @@ static bool is_lost(const struct programme_page *page, const json_t *after)
 static enum counter_next show(const struct programme_page *page, const struct start *start)
 {
     struct html html;
-    const json_t *after = start->addition.content;
+    const json_t *after = start->added.addition.content;
     const char *title =
         text_fmt(page->turn->arena, page->turn->lang,
                  page->row != NULL ? MSG_ORIGIN_RESTARTS : MSG_PROGRAMMES_ADD_TITLE,
@@ -148,7 +163,7 @@ static enum counter_next show(const struct programme_page *page, const struct st
         }
         programme_put_others(page, &html, after, MSG_PROGRAMMES_RESTART_OTHERS);
         html_write(&html, "<div class=\"split wide\"><div class=\"stack\">");
-        put_promises(page, &html, &start->addition);
+        put_promises(page, &html, &start->added.addition);
         html_write(&html, "</div>");
         if (can_add || start->questions.n > 0) {
             put_form(page, &html, start, can_add);
@@ -160,18 +175,16 @@ static enum counter_next show(const struct programme_page *page, const struct st
 
 enum counter_next programme_handle_start(const struct programme_page *page)
 {
-    struct station_kinds kinds;
-    if (kinds_read(page->turn->arena, &kinds) != OK) {
-        counter_refuse(page->turn, UNAVAILABLE, MSG_PROGRAMMES_UNREADABLE);
+    struct programme_addition added;
+    if (!programme_add(page, &added)) {
         return COUNTER_ANSWERS;
     }
-    struct start start = make_start(page, &kinds);
+    struct start start = make_start(page, added);
     bool is_done = programme_is_confirmed(page, start.stamp) &&
                    programme_take_field(page, "look") == NULL &&
-                   objects_put_batch(page->place.sitting->studio, start.addition.content,
+                   objects_put_batch(page->place.sitting->studio, start.added.addition.content,
                                      page->turn->lang, page->turn->arena);
     enum counter_next next = is_done ? place_go_on(&page->place, true) : show(page, &start);
-    addition_fini(&start.addition);
-    json_decref(start.roomier);
+    programme_addition_fini(&start.added);
     return next;
 }

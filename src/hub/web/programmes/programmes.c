@@ -9,6 +9,19 @@ enum { NOT_FOUND = 404 };
 enum counter_next programmes_handle_one(struct turn *turn)
 {
     struct programme_page page;
+    const char *path = turn->request->path;
+    bool is_sent = turn->request->form != NULL;
+    if (str_starts(path, PROGRAMMES_FOLLOW) && is_sent) {
+        turn->rest = path + strlen(PROGRAMMES_FOLLOW);
+        return programme_handle_ready_made(turn, editor_follow_form);
+    }
+    if (str_starts(path, PROGRAMMES_FORM)) { /* Only this page keeps what was typed. */
+        turn->rest = path + strlen(PROGRAMMES_FORM);
+        return is_sent && counter_take_draft(turn, true)
+                   ? COUNTER_ANSWERS
+                   : programme_handle_ready_made(turn,
+                                                 is_sent ? editor_take_form : editor_show_form);
+    }
     if (!programme_enter(turn, &page)) {
         return COUNTER_ANSWERS;
     }

@@ -4,13 +4,17 @@
  *     COUNTER_CONTENT             the station's programmes, beside those on offer
  *     PROGRAMMES_ROOT             the former list, which now leads there
  *     PROGRAMMES_ROOT/KEY         adds, changes or restarts one, depending on its state
- *     PROGRAMMES_ROOT/KEY/stop    says what stopping it would do */
+ *     PROGRAMMES_ROOT/KEY/stop    says what stopping it would do
+ *     PROGRAMMES_FORM KEY         adds one by the editor's form, or else leads to the address above
+ *     PROGRAMMES_FOLLOW KEY       draws that form's preview */
 #ifndef HUB_WEB_PROGRAMMES_PROGRAMMES_H
 #define HUB_WEB_PROGRAMMES_PROGRAMMES_H
 
 #include "hub/web/counter_private.h"
 
 #define PROGRAMMES_ROOT "/programmes"
+#define PROGRAMMES_FORM PROGRAMMES_ROOT "/form/"
+#define PROGRAMMES_FOLLOW PROGRAMMES_ROOT "/follow/"
 
 turn_handler programmes_show_list;
 /* Shows the page that turn->rest names, or takes its form. */

@@ -26,7 +26,8 @@ CONDITIONS = {"f.repeat.dates": {"f.repeat.every": "date"}, "date": {"note": "é•
                  for field in ("day", "starts", "ends")}}
 STRIDE = 7 if IS_SAMPLE else 1
 # The pages of the programmes are many and slow, and one function draws all their date fields.
-UNSAMPLED = re.compile(r"/programmes/(?!series\.(holiday-care|feast-show)|gifts\.ginger-tea)")
+UNSAMPLED = re.compile(r"/programmes/(?!(form/)?(series\.(holiday-care|feast-show)"
+                       r"|gifts\.ginger-tea))")
 PAGES_MAX = 1500
 
 
