@@ -267,6 +267,7 @@ static bool take_row(struct store *store, struct query *query, const char *stati
                                   .has_phone = query_int(query, HAS_PHONE) != 0,
                                   .holder = query_int(query, SLIP),
                                   .seats = (int32_t)query_int(query, SEATS),
+                                  .changed_at = heard.changed_at,
                                   .tried_at = heard.tried_at};
     size_t contact_len = 0;
     const void *contact = query_blob(query, CONTACT, &contact_len);

@@ -72,7 +72,8 @@ struct concerned_row {
     int64_t holder; /* equal for the tickets of one phone number, or else of one slip */
     size_t person;  /* from 1; the rows of one person follow each other */
     int32_t seats;
-    char result[12]; /* of the last try to tell her, "" none */
+    instant changed_at; /* when the station last changed the ticket's terms */
+    char result[12];    /* of the last try to tell her, "" none */
     instant tried_at;
     int32_t answer_hours; /* so long she has to say whether she comes, once told; 0: not asked */
     instant answer_by;    /* she was told, and has until then; 0: not yet */

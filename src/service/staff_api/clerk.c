@@ -369,7 +369,10 @@ static void take_concerned(struct clerk *clerk, const json_t *answer)
     json_t *row;
     clerk->concerned_n = 0;
     clerk->concerned_more = row_int(answer, "more");
-    clerk->concerned_at = row_int(answer, "seen_at");
+    /* The replies of an open row are not read again, so a later one must not count as told. */
+    if (!clerk->person.is_open || clerk->concerned_at == 0) {
+        clerk->concerned_at = row_int(answer, "seen_at");
+    }
     TAKE(clerk->concerned_to, row_text(answer, "to"));
     json_array_foreach(json_object_get(answer, "concerned"), i, row)
     {

@@ -226,6 +226,7 @@ static void put_row(const struct desk *desk, const struct concerned_row *row, st
     put_int(out, "has_phone", row->has_phone);
     put_text(out, "result", row->result);
     put_int(out, "tried_at", row->tried_at);
+    put_int(out, "changed_at", row->changed_at);
     put_int(out, "answer_hours", row->answer_hours);
     put_int(out, "answer_by", row->answer_by);
     arena_fini(&arena);
@@ -359,5 +360,6 @@ void untold_put_words(const struct desk *desk, const char *ticket, enum lang lan
         }
     }
     matter_put_json("untold", pairs, out);
+    put_int(out, "untold_at", desk->now);
     free(rows);
 }

@@ -134,13 +134,32 @@ static void put_person(struct html *html, const struct session *session)
     json_decref(opened);
 }
 
+/* Whether the member has opened the call that begins with row `first` since its requests last
+ * changed. The replies are read only on opening, and a later one must not count as told. */
+static bool is_call_open(const struct session *session, const json_t *all, size_t first)
+{
+    if (!str_equal(session->opened, row_text(json_array_get(all, first), "ticket"))) {
+        return false;
+    }
+    json_t *opened = json_loadb(session->person.data, session->person.len, 0, NULL);
+    bool is_current = true;
+    for (size_t i = first; i == first || row_int(json_array_get(all, i), "is_same_call") != 0;
+         i++) {
+        const json_t *row = json_array_get(all, i);
+        is_current = is_current && (row_int(row, "is_request") == 0 ||
+                                    row_int(row, "changed_at") <= row_int(opened, "untold_at"));
+    }
+    json_decref(opened);
+    return is_current;
+}
+
 /* Shows the call that begins with row `first`, and returns the row after it. */
 static size_t put_call(struct html *html, const struct session *session, const json_t *answer,
                        size_t first)
 {
     const json_t *all = json_object_get(answer, "concerned"), *who = json_array_get(all, first);
     const char *ticket = row_text(who, "ticket");
-    bool is_open = str_equal(session->opened, ticket), has_request = false;
+    bool is_open = is_call_open(session, all, first), has_request = false;
     size_t end = first;
     html_write(html, "<li%a><div class=\"grow\">",
                html_attribute(html, "class", is_open ? "rung" : NULL));
