@@ -64,15 +64,18 @@ static void queue(struct store *store, const char *slip, const struct news *news
     }
 }
 
-/* An accepted text counts until the provider reports that it failed. A call does not count. */
+/* An accepted text counts until the provider reports that it failed. A call does not count, and
+ * nor does a text from before the holder last looked or was told, since she then learnt otherwise.
+ */
 static void tick_off(struct store *store, const struct news *news, struct arena *arena, instant now)
 {
-    if ((news->names & heard_find_news(store, news->ticket)) != 0 &&
+    struct heard heard;
+    if (heard_read(store, news->ticket, &heard) && (news->names & heard.news) != 0 &&
         db_int(store->db, 0,
                "SELECT 1 FROM notification WHERE key = ?1 AND state = 'sent'"
-               " AND template = ?2 AND variables = ?3",
-               "sss", news->key, news_template_name(news->kind, MESSAGING_TEXT),
-               news->variables_json) != 0) {
+               " AND template = ?2 AND variables = ?3 AND state_at >= ?4",
+               "sssi", news->key, news_template_name(news->kind, MESSAGING_TEXT),
+               news->variables_json, heard.shown_at) != 0) {
         due_submit(store, OP_TELL, news->key, news->happened_at,
                    arena_printf(arena,
                                 "{\"by\":\"hub\",\"note\":\"told\",\"ticket\":\"%s\","
