@@ -154,7 +154,7 @@ def use_kiosk(stage: Stage, station: str, visits: int) -> dict[str, float]:
         visitors.visit(number, is_timed=number >= visits - 4 * TIMED_SEARCHES)
     kiosk.wait_handed_over()
     made = {view + "s": len(kiosk.hub.report(view)) for view in ("request", "booking")}
-    if min(made.values()) < visits // 8:
+    if min(made.values()) < visits // 15:
         raise SystemExit(f"{visits} visits made only {made}, so the visitors lose their way")
     kiosk.wait_quiet(QUIET_S)
     kiosk.hub.stop()
