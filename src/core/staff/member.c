@@ -284,51 +284,91 @@ static bool find_refused_booking(struct store *store, const struct member *membe
     return is_there;
 }
 
-bool member_matter(struct store *store, const struct member *member, const char *ticket,
-                   struct right_matter *out)
+/* Without a member, `is_answering` and `is_barred` say whether they hold for anybody. */
+static bool read_facts(struct store *store, const struct member *member, const char *ticket,
+                       struct matter_facts *out)
 {
     struct query *query =
         db_query(store->db,
                  "SELECT 0, r.kind, r.owner, r.grid, k.station, r.state, (SELECT count(*)"
                  "  FROM alarm a WHERE a.ticket = r.ticket AND a.ticket <> ''"
                  "  AND (a.closed_at = 0 OR a.is_discreet <> 0)" /* Taking a cry closes it. */
-                 "  AND a.taken_by = ?2 AND a.is_by_link = 0) + CASE WHEN " CALL_BACK_IS_OWED
-                 " THEN CAST(" CALL_BACK_HOLDER " = ?2 AS INTEGER) ELSE 0 END FROM request r"
+                 "  AND (a.taken_by = ?2 OR ?3 <> 0) AND a.is_by_link = 0)"
+                 " + CASE WHEN " CALL_BACK_IS_OWED " THEN CAST((" CALL_BACK_HOLDER
+                 " = ?2 OR ?3 <> 0) AS INTEGER) ELSE 0 END FROM request r"
                  " LEFT JOIN kiosk k ON k.id = r.kiosk WHERE r.ticket = ?1"
                  " UNION ALL SELECT 1, b.programme, '', '', '', '', 0 FROM booking b"
                  " WHERE b.ticket = ?1",
-                 "ss", ticket, member->id);
+                 "ssi", ticket, member != NULL ? member->id : "", (int64_t)(member == NULL));
     if (!query_next(query)) {
-        return find_refused_booking(store, member, ticket, out);
+        return false;
     }
-    char programme[CONTENT_ID_SIZE];
-    struct request_standing standing = {.is_pending = false};
-    *out = (struct right_matter){
+    *out = (struct matter_facts){
         .is_booking = query_int(query, 0) != 0,
-        .is_own = str_equal(query_text(query, 2), member->id),
-        .is_of_own_grid = member_has_grid(member, query_text(query, 3)),
-        .is_of_station =
-            member->station[0] == '\0' || str_equal(query_text(query, 4), member->station),
-    };
-    str_copy(programme, sizeof programme, query_text(query, 1));
-    out->is_answering = out->is_of_station && query_int(query, 6) != 0;
-    out->is_anothers = !out->is_own && query_text(query, 2)[0] != '\0';
-    out->is_waiting = str_equal(query_text(query, 5), request_state_word(REQUEST_FILED));
+        .is_waiting = str_equal(query_text(query, 5), request_state_word(REQUEST_FILED)),
+        .is_answering = query_int(query, 6) != 0};
+    str_copy(out->programme, sizeof out->programme, query_text(query, 1));
+    str_copy(out->owner, sizeof out->owner, query_text(query, 2));
+    str_copy(out->grid, sizeof out->grid, query_text(query, 3));
+    str_copy(out->station, sizeof out->station, query_text(query, 4));
+    query_end(query);
     if (!out->is_booking && !is_hub(store)) {
         /* What they took a moment ago is theirs, though the hub has not heard. */
+        struct request_standing standing = {.is_pending = false};
         request_stands(store, ticket, &standing);
-        out->is_own = str_equal(standing.owner, member->id);
-        out->is_anothers = !out->is_own && standing.owner[0] != '\0';
+        str_copy(out->owner, sizeof out->owner, standing.owner);
         out->is_waiting = standing.status.state == REQUEST_FILED;
     }
-    query_end(query);
-    if (out->is_booking) {
-        out->is_of_station = member_expects(store, ticket, programme, member->station);
-    }
-    out->is_barred = !out->is_booking && complaint_bars(store, member, ticket);
+    out->is_barred = !out->is_booking && (member != NULL ? complaint_bars(store, member, ticket)
+                                                         : complaint_is_about_staff(store, ticket));
+    out->is_confidential = is_confidential(store, out->programme, out->is_booking);
+    return true;
+}
+
+static void apply_facts(struct store *store, const struct member *member, const char *ticket,
+                        const struct matter_facts *facts, struct right_matter *out)
+{
+    *out = (struct right_matter){
+        .is_booking = facts->is_booking,
+        .is_own = str_equal(facts->owner, member->id),
+        .is_of_own_grid = member_has_grid(member, facts->grid),
+        .is_of_station =
+            facts->is_booking
+                ? member_expects(store, ticket, facts->programme, member->station)
+                : member->station[0] == '\0' || str_equal(facts->station, member->station),
+        .is_waiting = facts->is_waiting,
+        .is_barred = facts->is_barred};
+    out->is_answering = out->is_of_station && facts->is_answering;
+    out->is_anothers = !out->is_own && facts->owner[0] != '\0';
     out->is_confidential =
-        out->is_barred || is_confidential(store, programme, out->is_booking) ||
-        (!out->is_booking && twin_is_confidential_for(store, member->role, programme, out));
+        out->is_barred || facts->is_confidential ||
+        (!out->is_booking && twin_is_confidential_for(store, member->role, facts->programme, out));
+}
+
+bool member_matter(struct store *store, const struct member *member, const char *ticket,
+                   struct right_matter *out)
+{
+    struct matter_facts facts;
+    if (!read_facts(store, member, ticket, &facts)) {
+        return find_refused_booking(store, member, ticket, out);
+    }
+    apply_facts(store, member, ticket, &facts, out);
+    return true;
+}
+
+void member_prepare_matter(struct store *store, const char *ticket, struct matter_facts *out)
+{
+    bool is_there = read_facts(store, NULL, ticket, out);
+    out->suits_all = is_there && !out->is_answering && !out->is_barred;
+}
+
+bool member_finish_matter(struct store *store, const struct member *member, const char *ticket,
+                          const struct matter_facts *facts, struct right_matter *out)
+{
+    if (!facts->suits_all) {
+        return member_matter(store, member, ticket, out);
+    }
+    apply_facts(store, member, ticket, facts, out);
     return true;
 }
 

@@ -60,5 +60,15 @@ bool member_expects(struct store *store, const char *ticket, const char *program
 /* How the ticket stands to the member, as far as this node knows; false: it is not here. */
 bool member_matter(struct store *store, const struct member *member, const char *ticket,
                    struct right_matter *out);
+/* The same in two steps, so that one reading of the database serves many members. */
+struct matter_facts {
+    bool suits_all; /* If it is false, the second step reads the ticket anew for its member. */
+    bool is_booking, is_waiting, is_confidential, is_answering, is_barred;
+    char programme[CONTENT_ID_SIZE], owner[CONTENT_ID_SIZE], grid[CONTENT_ID_SIZE];
+    char station[KIOSK_ID_SIZE];
+};
+void member_prepare_matter(struct store *store, const char *ticket, struct matter_facts *out);
+bool member_finish_matter(struct store *store, const struct member *member, const char *ticket,
+                          const struct matter_facts *facts, struct right_matter *out);
 
 #endif

@@ -70,6 +70,7 @@ struct store {
      * what ends that. */
     void *traits;
     void (*traits_fini)(void *traits);
+    struct untold_memo *untold;      /* one allocation of service/staff_api/untold.c, or NULL */
     struct parsed_rows *shared_rows; /* may be NULL */
 };
 

@@ -186,33 +186,43 @@ enum {
     SESSION,
     STATION,
     CONTACT,
-    HAS_PHONE,
     IS_RELAYED,
+    OP,
     SLIP,
+    IS_SHARER,
+    STARTS_AT,
     SEATS,
     IS_OFFERED,
     ANSWER_BY,
 };
 
-/* A refused booking has only its op. */
-static struct query *query_listed(struct store *store, instant now)
+/* Every staff page runs this, so other stations' requests are left out before the further joins,
+ * and subqueries run only for the rows that need them. A refused booking has only its op. */
+static struct query *query_listed(struct store *store, const char *station, instant now)
 {
     return db_query(
         store->db,
-        "SELECT " HEARD_COLUMNS ", h.ticket, coalesce(r.kind, b.programme, ''),"
-        " CASE WHEN t.kind = 'booking' THEN coalesce(b.session, o.body ->> 'session') ELSE '' END,"
-        " coalesce(k.station, ''), CASE WHEN coalesce(b.is_sharer, 0) = 0 THEN e.contact END,"
-        " e.contact IS NOT NULL, h.is_relayed <> 0 AND e.box IS NOT NULL,"
-        " coalesce((SELECT min(l.op) FROM ticket l WHERE l.number = t.lead), t.op),"
-        " coalesce(b.seats, 0), coalesce(b.is_offered, 0), coalesce(b.answer_by, 0)"
-        " FROM holder_terms h CROSS JOIN ticket t ON t.number = h.ticket"
-        " CROSS JOIN op o ON o.n = t.op LEFT JOIN booking b ON b.op = t.op"
-        " LEFT JOIN request r ON r.op = t.op LEFT JOIN envelope e ON e.op = t.op"
-        " LEFT JOIN kiosk k ON k.id = coalesce(r.kiosk, t.kiosk) WHERE " HEARD_IS_LISTED
-        " AND t.op = (SELECT min(f.op) FROM ticket f WHERE f.number = h.ticket)"
-        " ORDER BY coalesce(b.starts_at, h.since), t.op",
-        "i", now - now % HOUR_S);
+        "SELECT " HEARD_COLUMNS ", h.ticket, coalesce(r.kind, b.programme),"
+        " CASE WHEN t.kind = 'booking' THEN"
+        "  coalesce(b.session, (SELECT o.body ->> 'session' FROM op o WHERE o.n = t.op)) END,"
+        " k.station, e.contact, CASE WHEN h.is_relayed <> 0 AND e.box IS NOT NULL THEN 1 END, t.op,"
+        " CASE WHEN t.lead <> t.number THEN"
+        "  (SELECT min(l.op) FROM ticket l WHERE l.number = t.lead) END,"
+        " b.is_sharer, b.starts_at, b.seats, b.is_offered, b.answer_by"
+        " FROM holder_terms h LEFT JOIN request r ON r.ticket = h.ticket"
+        " LEFT JOIN kiosk k ON k.id = r.kiosk CROSS JOIN ticket t"
+        " ON t.op = coalesce(r.op, (SELECT min(f.op) FROM ticket f WHERE f.number = h.ticket))"
+        " LEFT JOIN booking b ON b.op = t.op LEFT JOIN envelope e ON e.op = t.op"
+        " WHERE " HEARD_IS_LISTED " AND (k.station = ?2 OR r.op IS NULL OR ?2 = '')",
+        "is", now - now % HOUR_S, station);
 }
+
+/* A row with what decides its place in the list. */
+struct listed_row {
+    struct concerned_row row; /* first, so that one leads to the other */
+    instant at;               /* when her session starts, or else when her news arose */
+    int64_t op;
+};
 
 /* Others may answer the phone of a resident with a discreet request, so that makes no row. */
 static bool take_request(struct store *store, struct query *query, const struct heard *heard,
@@ -256,22 +266,26 @@ static bool take_booking(struct store *store, struct query *query, instant now,
 
 /* Returns false if the ticket does not belong on the station's list. */
 static bool take_row(struct store *store, struct query *query, const char *station, instant now,
-                     struct concerned_row *row)
+                     struct listed_row *listed)
 {
     struct heard heard = heard_take(query, 0);
-    *row = (struct concerned_row){.is_request = query_text(query, SESSION)[0] == '\0',
-                                  .known = heard.known,
-                                  .truth = heard.truth,
-                                  .news = heard.news,
-                                  .is_told = heard.news == 0,
-                                  .has_phone = query_int(query, HAS_PHONE) != 0,
-                                  .holder = query_int(query, SLIP),
-                                  .seats = (int32_t)query_int(query, SEATS),
-                                  .changed_at = heard.changed_at,
-                                  .tried_at = heard.tried_at};
+    struct concerned_row *row = &listed->row;
+    listed->at = query_is_null(query, STARTS_AT) ? heard.since : query_int(query, STARTS_AT);
+    listed->op = query_int(query, OP);
+    *row =
+        (struct concerned_row){.is_request = query_text(query, SESSION)[0] == '\0',
+                               .known = heard.known,
+                               .truth = heard.truth,
+                               .news = heard.news,
+                               .is_told = heard.news == 0,
+                               .has_phone = !query_is_null(query, CONTACT),
+                               .holder = query_int(query, query_is_null(query, SLIP) ? OP : SLIP),
+                               .seats = (int32_t)query_int(query, SEATS),
+                               .changed_at = heard.changed_at,
+                               .tried_at = heard.tried_at};
     size_t contact_len = 0;
     const void *contact = query_blob(query, CONTACT, &contact_len);
-    if (contact_len >= sizeof row->holder) {
+    if (contact_len >= sizeof row->holder && query_int(query, IS_SHARER) == 0) {
         memcpy(&row->holder, contact, sizeof row->holder);
     }
     str_copy(row->ticket, sizeof row->ticket, query_text(query, TICKET));
@@ -291,11 +305,34 @@ static bool take_row(struct store *store, struct query *query, const char *stati
                             : member_expects(store, row->ticket, row->programme, station));
 }
 
-/* The list must not show that the holder of a confidential booking has also made another one. */
-static bool is_same_person(const struct concerned_row *a, const struct concerned_row *b)
+static int compare_numbers(int64_t a, int64_t b)
 {
-    return a->holder == b->holder &&
-           ((!a->is_private && !b->is_private) || str_equal(a->programme, b->programme));
+    return (a > b) - (a < b);
+}
+
+static int compare_times(const void *first, const void *second)
+{
+    const struct listed_row *a = first, *b = second;
+    return a->at != b->at ? compare_numbers(a->at, b->at) : compare_numbers(a->op, b->op);
+}
+
+/* The list must not show that the holder of a confidential booking has also made another one. */
+static int compare_holders(const void *first, const void *second)
+{
+    const struct concerned_row *a = first, *b = second;
+    return a->holder != b->holder
+               ? compare_numbers(a->holder, b->holder)
+               : strcmp(a->is_private ? a->programme : "", b->is_private ? b->programme : "");
+}
+
+static int compare_calls(const void *first, const void *second)
+{
+    const struct listed_row *a = first, *b = second;
+    int offers = (a->row.answer_hours != 0) - (b->row.answer_hours != 0);
+    return a->row.person != b->row.person
+               ? compare_numbers((int64_t)a->row.person, (int64_t)b->row.person)
+           : offers != 0 ? offers
+                         : compare_times(a, b);
 }
 
 bool guest_is_same_call(const struct concerned_row *a, const struct concerned_row *b)
@@ -304,20 +341,23 @@ bool guest_is_same_call(const struct concerned_row *a, const struct concerned_ro
 }
 
 /* A person's offers come after her other rows. People with only past sessions come last. */
-static void sort_by_person(struct concerned_row *rows, size_t n, struct concerned_row *out)
+static void sort_by_person(struct listed_row *rows, size_t n)
 {
-    for (size_t i = 0; i < 2 * n; i++) {
-        const struct concerned_row *first = &rows[i % n];
-        bool is_next = first->person == 0 && (i >= n || (!first->is_over && first->is_due));
-        for (int offers = 0; is_next && offers <= 1; offers++) {
-            for (struct concerned_row *row = rows; row < rows + n; row++) {
-                if (is_same_person(first, row) && (row->answer_hours != 0) == offers) {
-                    row->person = i + 1;
-                    *out++ = *row;
-                }
-            }
+    qsort(rows, n, sizeof *rows, compare_times);
+    for (size_t i = 0; i < n; i++) {
+        rows[i].row.person = 1 + i + (!rows[i].row.is_over && rows[i].row.is_due ? 0 : n);
+    }
+    qsort(rows, n, sizeof *rows, compare_holders);
+    for (size_t first = 0, end = 0; first < n; first = end) {
+        size_t person = SIZE_MAX;
+        for (; end < n && compare_holders(&rows[first], &rows[end]) == 0; end++) {
+            person = rows[end].row.person < person ? rows[end].row.person : person;
+        }
+        for (size_t i = first; i < end; i++) {
+            rows[i].row.person = person;
         }
     }
+    qsort(rows, n, sizeof *rows, compare_calls);
 }
 
 /* Keeps the rows of people who have one that is due, and with `keeps_told` also the told ones. */
@@ -342,17 +382,38 @@ size_t guest_changed(struct store *store, const char *station, instant now,
                      struct concerned_row **out)
 {
     struct buf found = {0};
-    struct concerned_row row;
-    for (struct query *query = query_listed(store, now); query_next(query);) {
-        if (take_row(store, query, station, now, &row)) {
-            buf_append(&found, &row, sizeof row);
+    struct listed_row one;
+    for (struct query *query = query_listed(store, station, now); query_next(query);) {
+        if (take_row(store, query, station, now, &one)) {
+            buf_append(&found, &one, sizeof one);
         }
     }
-    size_t n = found.len / sizeof row;
-    *out = xalloc((n + 1) * sizeof row);
-    sort_by_person((struct concerned_row *)(void *)found.data, n, *out);
+    struct listed_row *rows = (struct listed_row *)(void *)found.data;
+    size_t n = found.len / sizeof one;
+    if (n > 0) {
+        sort_by_person(rows, n);
+    }
+    *out = xalloc((n + 1) * sizeof **out);
+    for (size_t i = 0; i < n; i++) {
+        (*out)[i] = rows[i].row;
+    }
     buf_fini(&found);
     return keep_due(*out, n, true);
+}
+
+void guest_prepare_rights(struct store *store, struct concerned_row *rows, size_t n)
+{
+    struct matter_facts ignored;
+    for (struct rehearsal r = db_rehearse(store->db, n); rehearsal_next(&r);) {
+        if (rows[r.i].is_request) {
+            member_prepare_matter(store, rows[r.i].ticket, &ignored);
+        }
+    }
+    for (size_t i = 0; i < n; i++) {
+        if (rows[i].is_request) {
+            member_prepare_matter(store, rows[i].ticket, &rows[i].facts);
+        }
+    }
 }
 
 static bool may_tell(struct store *store, const struct member *member,
@@ -360,7 +421,7 @@ static bool may_tell(struct store *store, const struct member *member,
 {
     struct right_matter matter;
     return !row->is_request || member == NULL ||
-           (member_matter(store, member, row->ticket, &matter) &&
+           (member_finish_matter(store, member, row->ticket, &row->facts, &matter) &&
             member_may(member->role, RIGHT_OPEN_REQUEST, &matter));
 }
 

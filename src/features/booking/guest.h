@@ -10,6 +10,7 @@
 #include "base/arena.h"
 #include "core/domain/member.h"
 #include "core/domain/terms.h"
+#include "core/staff/member.h"
 #include "core/store/store.h"
 
 /* What came of telling them; of who was offered a place from the waiting list also what they said:
@@ -77,6 +78,7 @@ struct concerned_row {
     instant tried_at;
     int32_t answer_hours; /* so long she has to say whether she comes, once told; 0: not asked */
     instant answer_by;    /* she was told, and has until then; 0: not yet */
+    struct matter_facts facts; /* of a request, after guest_prepare_rights */
 };
 /* The tickets whose holders have to be told something, and the coming bookings whose holders were.
  * Urgent news is due at once, and other news after a working day if she can be reached. It stays
@@ -84,6 +86,8 @@ struct concerned_row {
  * its time has passed. The caller frees *out. */
 size_t guest_changed(struct store *store, const char *station, instant now,
                      struct concerned_row **out);
+/* Reads once what guest_keep_untold would otherwise read for each member. */
+void guest_prepare_rights(struct store *store, struct concerned_row *rows, size_t n);
 /* Keeps the rows that are on this member's list, and returns their number. NULL may see all. */
 size_t guest_keep_untold(struct store *store, const struct member *member,
                          struct concerned_row *rows, size_t n);

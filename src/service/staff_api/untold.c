@@ -1,15 +1,18 @@
 #include "service/staff_api/untold.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include <jansson.h>
 
+#include "base/hash.h"
 #include "base/str.h"
 #include "core/content/catalogue/own_time.h"
 #include "core/i18n/booking_words.h"
 #include "core/i18n/door.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
+#include "core/store/internal.h"
 #include "core/store/records/query.h"
 #include "core/store/records/retired.h"
 #include "core/store/records/ticket_refusal.h"
@@ -189,10 +192,45 @@ static size_t count_people(const struct concerned_row *rows, size_t n)
     return people;
 }
 
+/* Every staff page counts, and after a change all open pages of a station do so at once. So a
+ * connection keeps the station's rows until the data or the minute changes. */
+struct untold_memo {
+    uint64_t key; /* a hash of the station, the minute and the data's version; 0: the rows must not
+                     be used again */
+    size_t n;
+    struct concerned_row rows[];
+};
+
+static const struct untold_memo *recall_rows(const struct desk *desk)
+{
+    struct store *store = desk->store;
+    uint64_t key =
+        hash_word(hash_part(HASH_BEGIN, desk->member.station), (uint64_t)(desk->now / MINUTE_S));
+    /* A batch's changes may be taken back, which leaves the version as it is. */
+    key = store->is_in_batch ? 0 : hash_word(key, (uint64_t)store_data_version(store));
+    if (key != 0 && store->untold != NULL && store->untold->key == key) {
+        return store->untold;
+    }
+    struct concerned_row *rows = NULL;
+    int64_t errors = db_errors(store->db);
+    size_t n = guest_changed(store, desk->member.station, desk->now, &rows);
+    guest_prepare_rights(store, rows, n);
+    free(store->untold);
+    store->untold = xalloc(sizeof *store->untold + n * sizeof *rows);
+    store->untold->key = db_errors(store->db) == errors && !arena_budget_is_spent() ? key : 0;
+    store->untold->n = n;
+    memcpy(store->untold->rows, rows, n * sizeof *rows);
+    free(rows);
+    return store->untold;
+}
+
 size_t guests_count_concerned(const struct desk *desk)
 {
-    struct concerned_row *rows = NULL;
-    size_t n = list_untold(desk, &rows), people = count_people(rows, n);
+    const struct untold_memo *memo = recall_rows(desk);
+    struct concerned_row *rows = xalloc((memo->n + 1) * sizeof *rows);
+    memcpy(rows, memo->rows, memo->n * sizeof *rows);
+    size_t people =
+        count_people(rows, guest_keep_untold(desk->store, &desk->member, rows, memo->n));
     free(rows);
     return people;
 }

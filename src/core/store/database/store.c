@@ -182,6 +182,7 @@ void store_close(struct store *store)
     keys_wipe(store->vault, sizeof *store->vault);
     free(store->vault);
     free(store->heads);
+    free(store->untold);
     free(store->dirty);
     free(store->path);
     free(store);
