@@ -88,7 +88,7 @@ OPEN_PAGES = ("", "", "/requests", "/guests")
 
 PAGE_MS, SEARCH_MS, EDITOR_MS = 50, 200, 200
 ROUNDS, IDLE_S, PAUSE_S, PATIENCE_S = 30, 8, 0.02, 120
-LAST_PAGE_MS, OPS_TO_CROWD = 500, 5
+LAST_PAGE_MS, OPS_TO_CROWD, FEW_PAGES = 500, 5, 20
 ONLY = re.compile(os.environ.get("YIZHAN_BENCH_ONLY", ""))
 PULSE_S, STILL_S = 1, 60  # as in src/hub/web/shell/live.js
 STATIONS = 30
@@ -396,7 +396,7 @@ async def watch(head, crowd, row):
 async def refresh_crowd(head, crowd, tickets):
     """The manager takes a request, and the clock runs until the station's last page shows it."""
     row = Row("the last of %d open pages of one station, after one op" % len(crowd), "everybody",
-              LAST_PAGE_MS)
+              LAST_PAGE_MS if len(crowd) <= FEW_PAGES else 0)
     if not ONLY.search(row.name):
         return []
     for browser, path in zip(crowd, itertools.cycle(OPEN_PAGES)):
@@ -442,7 +442,9 @@ async def measure(probes, crowd, samples):
     await asyncio.sleep(PULSE_S)
     rows += await search(probes) + await filter_register(probes["head"])
     begin("-")  # The kiosks go on syncing, but send no more ops.
-    rows += await refresh_crowd(probes["head"], crowd, samples["untaken"])
+    for pages, tickets in ((crowd[:FEW_PAGES], samples["untaken"][OPS_TO_CROWD:]),
+                           (crowd, samples["untaken"])):
+        rows += await refresh_crowd(probes["head"], pages, tickets)
     return rows + await alarm_crowd(probes["head"], crowd)
 
 

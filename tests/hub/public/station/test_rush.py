@@ -31,8 +31,9 @@ class RushTest(StationTest):
         """The list is small, and a row's link opens that row's form."""
         page = staff.get("/counter/participants/" + SESSION)
         self.assertLess(len(page.body), PHONES * 900)
-        for fold, action, typed, state, seats in (("cancel", "cancel", {}, "cancelled", 1),
-                                                  ("resize", "rebook", {"seats": "2"}, "booked", 2)):
+        for fold, action, typed, state, seats in (
+                ("cancel", "cancel", {}, "cancelled", 1),
+                ("resize", "rebook", {"seats": "2"}, "booked", 2)):
             link = [one for one in page.links if f"?{fold}=" in one][PHONES // 2]
             page = staff.get(link)
             self.assertEqual(len(re.findall('id="here">.*<details [^>]* open>', text(page))), 1)
