@@ -10,14 +10,16 @@ import os
 import subprocess
 import sys
 
+import database
 import ending
 import rules
 import station
 import stations
 import test_markers
 import wizard_station
-from markers import Markers, read_files
+from markers import Markers
 from reader import Reader
+from stage import wait_until
 from writer import Writer
 
 
@@ -66,9 +68,9 @@ class WizardMarkerTest(test_markers.MarkerTest):
         self.read_as_viewer()
 
     def read_as_viewer(self):
-        """A viewer follows every link, and tries every address at which the manager saw a marker."""
+        """A viewer follows every link, and tries each address where the manager saw a marker."""
         viewer = Reader(self.station, "a viewer", self.station.hire("viewer", self.station.own.id))
-        paths = ["/counter/figures", *viewer.navigation]
+        paths = [link for link in dict.fromkeys(viewer.navigation) if not link.endswith(".css")]
         for path in paths:
             page = viewer.get(path)
             self.assertEqual(page.status, 200, path)
@@ -87,9 +89,17 @@ class WizardMarkerTest(test_markers.MarkerTest):
             if path.startswith("/counter/"):
                 self.assertEqual(viewer.get(path).status, 403, path)
         self.assertEqual(dict(viewer.saw), {})
-        self.station.kiosk.catch_up()
-        for name, data in read_files(self.station.kiosk.data):
-            self.assertNotIn(b'viewer', data, name)
+        self.check_that_no_kiosk_knows_the_viewer()
+
+    def check_that_no_kiosk_knows_the_viewer(self):
+        """The feed keeps its order, so the kiosk has passed her account once it has a later one."""
+        def list_ids():
+            path = os.path.join(self.station.kiosk.data, "kiosk.db")
+            return [row["id"] for row in database.rows(path, "SELECT id FROM member", [])]
+        here = self.station.own.id
+        self.station.hire("head", here)
+        wait_until(lambda: "head-" + here in list_ids(), "the later account")
+        self.assertNotIn("viewer-" + here, list_ids())
 
     def test_centre(self):
         self.walk(stations.CENTRE)

@@ -136,20 +136,20 @@ static void put_figure(struct sheet_of_table *sheet, const struct figure *figure
         struct amount amount =
             count_amount(view->count, figure, view->months, sheet->columns[k].region);
         sheet->has_dash = sheet->has_dash || !amount.is_known;
-        ledger_add(call,
-                   (struct outline_part){
-                       .kind = OUTLINE_CELL,
-                       .column = (int)k + 1,
-                       .id = LP(call, "cell.%s.%zu", figure->id, k + 1),
-                       .label = amount_number(figure, amount, call->arena),
-                       .line = remark_of(view, figure, sheet->columns[k].region, amount),
-                       .mark = (enum outline_mark)amount.attention,
-                       .tag = amount.attention != ATTENTION_NONE
-                                  ? attention_words(amount.attention, call->lang)
-                                  : NULL,
-                       .go = amount.is_known ? view_figure_path(view, figure,
-                                                                sheet->columns[k].step, sheet->path)
-                                             : NULL});
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_CELL,
+                             .column = (int)k + 1,
+                             .id = LP(call, "cell.%s.%zu", figure->id, k + 1),
+                             .label = amount_number(figure, amount, call->arena),
+                             .line = remark_of(view, figure, sheet->columns[k].region, amount),
+                             .mark = (enum outline_mark)amount.attention,
+                             .tag = amount.attention != ATTENTION_NONE
+                                        ? attention_words(amount.attention, call->lang)
+                                        : NULL,
+                             .go = amount.is_known || figure->measure == MEASURE_ENTERED
+                                       ? view_figure_path(view, figure, sheet->columns[k].step,
+                                                          sheet->path)
+                                       : NULL});
     }
 }
 

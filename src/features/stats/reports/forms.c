@@ -202,7 +202,9 @@ static struct paper_cell form_cell(struct making *making, const struct line *lin
     struct amount amount = amount_in(making, line->figure, scope);
     amount.attention = ATTENTION_NONE;
     struct paper_cell cell = put_amount(making, line, scope, amount);
-    cell.opens = amount.is_known ? page_of(making, line->figure, scope) : NULL;
+    /* The dash of a figure that nobody has entered leads to the page on which staff enter it. */
+    bool has_page = amount.is_known || line->figure->measure == MEASURE_ENTERED;
+    cell.opens = has_page ? page_of(making, line->figure, scope) : NULL;
     return cell;
 }
 

@@ -141,7 +141,7 @@ class FiguresTest(PageTest):
         filed = browser.value(f'document.querySelector("{link}").innerText')
         browser.follow(link)
         self.assertIn("明细（%s 条）" % filed, browser.text())
-        browser.go("/figures?station=demo")
+        browser.open(self.page + "/counter/figures?station=demo")
         for ledger in ("figures", "map", "reports", "supplement"):
             browser.wait_for("#more a[href^='/counter/ledger/%s']" % ledger)
 
