@@ -30,11 +30,11 @@ class Notices(test_programmes.StationTest):
         page = self.post(self.open("content/notice"), title=sentence, until="1月14日")
         expect(page, "公告里写着1月15日，可是过了1月14日它就撤下了")
         self.assertEqual(self.read_notices(), [])
-        review = submit(self.client, self.post(page, until="1月15日"), 'data-part="dates.')
+        review = expect(self.post(page, until="1月15日"), "换成日期")
         outcome = submit(self.client, review, 'data-part="publish"')
         notice, = self.read_notices()
         self.assertEqual((notice["title"], notice["body"], notice["until"]),
-                         ("1月15日上午八点到下午四点北区大门口修路", "请大家从东门绕行，给您添麻烦了", "2027-01-15"))
+                         (*sentence.rsplit("，", 1), "2027-01-15"))
         self.kiosk.wait(lambda tree: "修路" in tree.text(), "the notice")
         self.assertIn("Notice in Chinese", self.kiosk.tap("nav.lang").text())
         self.assertIn("written only in Chinese", self.kiosk.tap("home.notices").text())

@@ -101,7 +101,7 @@ class Notices(OwnTest):
                            category="learn",
                            **{"repeat.weekdays.wed": "1", "repeat.until": "3月31日",
                               "repeat.except": "3月10日"})
-        self.assertRegex(text(review), "到3月31日.*3月10日[^<]*不办")
+        self.assertRegex(text(review), "到2027年3月31日.*3月10日[^<]*不办")
         self.assertNotIn("一直有效", text(review))
 
     def test_a_welcome_is_no_warning(self):
@@ -165,19 +165,17 @@ class Details(OwnTest):
         other = "别家是 0751-81234567，建设路 666 号，18:30-17:30。"
         self.send(self.open("content/notice"), title="便民", body="".join(sentences) + other,
                   until="3月1日")
-        for place, sentence in enumerate(sentences):
-            self.manager.publish(self.send(
-                self.open("content/page/new"), "publish", name=f"须知{place}", line="请看",
-                **{"sections.0.heading": "联系", "sections.0.body": sentence,
-                   "homes.resident": ""}))
+        self.manager.publish(self.send(
+            self.open("content/page/new"), "publish", name="办事须知", line=sentences[0],
+            **{"sections.0.heading": "联系", "sections.0.body": "".join(sentences)}))
         self.close("1月13日", sentence="过年请打 13900001111")
         self.close("1月15日", ring="07518123456")
         for review in self.list_reviews():
             self.replace_all(expect(review, "还是原来的"))
         wanted = [f"请记下 {new}。" for new in DETAILS.values()]
         self.assertEqual(self.find("notice", "便民")["body"], "".join(wanted) + other)
-        self.assertEqual([self.find("page", f"须知{place}")["sections"][0]["body"]
-                          for place in range(len(wanted))], wanted)
+        page = self.find("page", "办事须知")
+        self.assertEqual((page["line"], page["sections"][0]["body"]), (wanted[0], "".join(wanted)))
         self.pass_days(1)
         kiosk = self.own.start_kiosk()
         home = kiosk.wait(lambda tree: "不开门" in tree.text(), "the closure").text()
@@ -212,7 +210,8 @@ class InBrowser(PageTest):
             self.browser.wait(f"innerWidth === {size[0]}")
             if folder:
                 self.browser.screenshot(os.path.join(folder, f"{name}-{language}-{size[0]}.png"))
-            self.assertLessEqual(self.browser.value("document.documentElement.scrollWidth"), size[0])
+            width = self.browser.value("document.documentElement.scrollWidth")
+            self.assertLessEqual(width, size[0])
             self.assertEqual(self.browser.value(
                 "[...document.querySelectorAll('.card table')].filter(table =>"
                 " table.getBoundingClientRect().right >"
@@ -253,7 +252,8 @@ class InBrowser(PageTest):
         browser.wait("document.querySelector('.poster-field .error').innerText.includes('9.png')")
         self.check_with_axe(browser, "posters")
         browser.follow("main form .primary")
-        posters = [body for name, body in read_content(self.hub).items() if name.startswith("notice/")]
+        posters = [body for name, body in read_content(self.hub).items()
+                   if name.startswith("notice/")]
         self.assertEqual(len({body["photo"] for body in posters}), 9)
         browser.go("/content/posters")
         self.look("posters")

@@ -100,7 +100,7 @@ static void put_pictures(struct html *html, const struct poster_form *form)
                    html_say(html, MSG_KEY_NOTICE_PHOTO), (int)i + 1);
     }
     html_write(html,
-               "</div><div class=\"chooser\"><label class=\"btn\">%s<input type=\"file\" multiple"
+               "</div><div class=\"chooser\"><label>%s<input type=\"file\" multiple"
                " accept=\"image/jpeg,image/png\"></label></div><small>%s</small>"
                "<noscript><p>%s</p></noscript><p class=\"error\" role=\"alert\">%s</p>"
                "<p class=\"muted\" role=\"status\"></p></div>",

@@ -75,6 +75,7 @@ static const struct {
     MEMBER("lendable.pause_days", lendable, term.pause_days),
     MEMBER("matching_form.skill", matching_form, is_skill),
     MEMBER("notice.warning", notice, is_warning),
+    MEMBER("notice.poster", notice, is_poster),
     MEMBER("occasion.confidential", occasion, is_confidential),
     MEMBER("overview.contest", overview, is_contest),
     MEMBER("overview.in_public", overview, is_public),
