@@ -11,6 +11,7 @@
 #include "core/fleet/vitals.h"
 #include "core/store/ops/fleet.h"
 #include "core/store/ops/parts.h"
+#include "features/booking/free_turns.h"
 #include "features/publishing/forecast.h"
 #include "lib/db/db.h"
 
@@ -147,6 +148,21 @@ static bool is_redrafted(const struct preview_request *request, const char *key,
     return is;
 }
 
+/* A kiosk asks the hub which turns of a session are taken. The row gets that answer as "asked". */
+static void add_turns(json_t *row, const struct preview_request *request, struct store *store)
+{
+    const json_t *session = json_object_get(row, "b");
+    const json_t *event = copy_object(request->copy, "series", request->id);
+    if (json_object_get(event, "turn_minutes") != NULL &&
+        str_equal(json_word(session, "programme"), request->id) &&
+        json_integer_value(json_object_get(session, "starts_at")) > request->at) {
+        struct buf answer = {0};
+        taken_turns_put(store, json_word(row, "k"), &answer);
+        json_object_set_new(row, "asked", json_loads(answer.data, 0, NULL));
+        buf_fini(&answer);
+    }
+}
+
 /* Writes the rows that a kiosk's public pages read. None of them is about a resident. */
 static void put_feed(struct buf *out, const struct preview_request *request, struct store *store,
                      struct arena *arena)
@@ -168,6 +184,8 @@ static void put_feed(struct buf *out, const struct preview_request *request, str
         json_t *row = json_array_get(read, i);
         if (str_equal(json_word(row, "t"), "member")) {
             blank_secrets(json_object_get(row, "b"), i, arena);
+        } else if (str_equal(json_word(row, "t"), "session")) {
+            add_turns(row, request, store);
         }
         if (!str_equal(json_word(row, "t"), "timeline") ||
             !is_redrafted(request, json_word(row, "k"), store)) {

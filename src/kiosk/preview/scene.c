@@ -11,6 +11,7 @@
 #include "core/store/ops/replica.h"
 #include "kiosk/app/detour.h"
 #include "kiosk/preview/input.h"
+#include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/forms/form.h"
 #include "kiosk/screens/screens.h"
 #include "service/registry/features.h"
@@ -381,6 +382,20 @@ static void show_questions(struct scene *scene, const struct request_kind *kind)
     }
 }
 
+/* Gives the app the hub's answer about the taken turns, which a kiosk would ask for. */
+static void answer_turns(struct scene *scene, const struct session_info *session)
+{
+    struct lookup_turns *turns = &scene->app.visit.lookup.turns;
+    *turns = (struct lookup_turns){.is_known = true, .pool_left = session->facts.pool_left};
+    (void)str_copy(turns->session, sizeof turns->session, session->id);
+    for (size_t i = 0; i < json_array_size(scene->input.feed); i++) {
+        const json_t *row = json_array_get(scene->input.feed, i);
+        if (str_equal(json_word(row, "k"), session->id) && json_object_get(row, "asked") != NULL) {
+            turns->is_known = taken_turns_parse(json_object_get(row, "asked"), &turns->taken);
+        }
+    }
+}
+
 static void show_object(struct scene *scene)
 {
     const struct scene_input *input = &scene->input;
@@ -392,7 +407,11 @@ static void show_object(struct scene *scene)
         show_pages(scene); /* The home screen comes first. */
     }
     if (session != NULL) {
-        show_screen(scene, SCREEN_SESSION, session->id);
+        app_go(&scene->app, SCREEN_SESSION, session->id);
+        answer_turns(scene, session);
+        app_load(&scene->app);
+        (void)turns_settle(&scene->app);
+        show_pages(scene);
     }
     if (detour_skip_opening(&scene->app, screen_of(input->kind), input->id) != SCREEN_FORM) {
         show_screen(scene, screen_of(input->kind), input->id);

@@ -20,10 +20,12 @@ from system.upgrade.users import expect, read_form, submit, text
 
 EDITOR = re.compile(r"/counter/(content|settings|programmes|hours|errands|studio|screen)\b")
 # These pages make or remove a thing, or have no fields of their own.
-PASSED_OVER = re.compile(r"/(new|copy|retire|stop|import|review|records?|back|when|where|preview|hide|"
-                         r"carry|add|activity|move|close|twin|key)\b")
+PASSED_OVER = re.compile(r"/(new|copy|retire|stop|import|review|records?|back|when|where|preview|"
+                         r"hide|carry|add|activity|move|close|twin|key)\b")
 PUBLISH = ('data-part="publish"', 'data-part="release"')
-PARTS = ("/hours", "/programmes/series", "/group-", "/series/edit/", "/request/edit/", "/notice/edit/")
+PARTS = ("/hours", "/programmes/series", "/group-", "/series/edit/", "/request/edit/",
+         "/notice/edit/")
+PREVIEWED = "series service room page lendable supply queue request".split()
 UNRELATED = "别处的草稿"
 
 
@@ -97,7 +99,8 @@ class Centre(StageTest):
 
     def crawl(self):
         """Returns {link: mark} of the editor's forms."""
-        todo = [f"/counter/{path}?station={self.own.id}" for path in ("content", "settings", "hours")]
+        todo = [f"/counter/{path}?station={self.own.id}"
+                for path in ("content", "settings", "hours")]
         todo.append(f"/counter/studio/{self.own.id}/home")
         seen, forms = {str(name_pattern(link)) for link in todo}, {}
         for link in todo:
@@ -128,11 +131,12 @@ class Forms(Centre):
         attributes, values = read_form(page, mark)
         form, = (one for one in page.forms if one.action == attributes["action"].split("#")[0]
                  and mark[6:-1] in one.fields)
-        values = {key: one for key, one in {**values, name: value, **more}.items() if one is not None}
-        answer = client.submit(form, values)
+        values = {**values, name: value, **more}
+        answer = client.submit(form, {key: one for key, one in values.items() if one is not None})
         self.assertNotRegex(text(answer), "改过了|被改成了|刚才有人改过|别人刚把", "no real conflict")
-        return submit(client, answer, mark, more) if re.search(
-            r'name="warned" value="\w', text(answer)) and 'id="problems"' not in text(answer) else answer
+        if re.search(r'name="warned" value="\w', text(answer)) and '"problems"' not in text(answer):
+            return submit(client, answer, mark, more)
+        return answer
 
     def draft(self, client, page, mark, changes):
         """Tries the changes in turn. Returns the first that the form takes, or None."""
@@ -157,7 +161,7 @@ class Forms(Centre):
         return made, compare(base, self.read())
 
     def check_alone(self, change, live):
-        """A changed text goes wherever it is repeated, and loses its English. Nothing else moves."""
+        """A changed text goes wherever it is repeated, and loses its English. That is all."""
         self.assertTrue(live, change)
         self.assertNotIn(UNRELATED, str(live))
         if str(change[1]).endswith("呀"):
@@ -169,7 +173,8 @@ class Forms(Centre):
         base, editors = self.read(), (self.first, self.second)
         pages = [client.get(link) for client in editors]
         candidates = list_changes(pages[0], mark)
-        changes = [self.draft(client, page, mark, candidates) for client, page in zip(editors, pages)]
+        changes = [self.draft(client, page, mark, candidates)
+                   for client, page in zip(editors, pages)]
         if None in changes:
             for client, change in zip(editors, changes):
                 if change:
@@ -200,7 +205,8 @@ class Forms(Centre):
         ticks = re.findall(r'type="checkbox" name="(f\.([^"]+))"', text(page))[:3]
         self.publish(self.first, submit(self.first, page, 'name="zh"', {
             "zh": "常用", **dict(ticks), "f.one": "instead.about"}))
-        self.publish(self.first, submit(self.first, self.open(self.first, "content/notice"), 'id="editor"', {
+        page = self.open(self.first, "content/notice")
+        self.publish(self.first, submit(self.first, page, 'id="editor"', {
             "f.title": "楼道清理", "f.body": "请收好杂物", "f.until": "2027-03-01", "do": "publish"}))
         forms, played = self.crawl(), []
         for client in (self.first, self.second):
@@ -208,15 +214,17 @@ class Forms(Centre):
         if IS_SAMPLE:  # The first form of each of the parts, and every fourth of the others.
             first = {[link for link in forms if part in link and "/quick/" not in link][0]
                      for part in PARTS}
-            forms = {link: forms[link] for n, link in enumerate(forms) if link in first or n % 4 == 0}
+            forms = {link: forms[link] for n, link in enumerate(forms)
+                     if link in first or n % 4 == 0}
         for link, mark in forms.items():
             with self.subTest(link):
                 played += [link] if self.play(link, mark) else []
-        print(len(played), "forms; with fewer than two fields to change:", *sorted({*forms} - {*played}))
+        print(len(played), "forms; with fewer than two fields to change:",
+              *sorted({*forms} - {*played}))
         for part in PARTS:
             self.assertIn(part, str(played))
-        self.assertEqual([UNRELATED in row["edits"] for row in self.hub.rows("SELECT edits FROM draft")],
-                         [True, True])
+        drafts = self.hub.rows("SELECT edits FROM draft")
+        self.assertEqual([UNRELATED in row["edits"] for row in drafts], [True, True])
 
     def test_drafts_stay_with_their_things(self):
         self.begin()
@@ -256,7 +264,8 @@ class Previews(Centre):
         if follow := re.search(r'class="preview-card"[^>]* data-follow="([^"]*)"', text(page)):
             page = submit(self.first, page, 'id="editor"', action=html.unescape(follow[1]))
         texts = re.search(r'(?s)id="preview-texts-0">(.*?)</details>', text(page))
-        return [drop_clock(html.unescape(one)) for one in re.findall("(?s)<li>(.*?)</li>", texts[1])]
+        return [drop_clock(html.unescape(one))
+                for one in re.findall("(?s)<li>(.*?)</li>", texts[1])]
 
     def read_screen(self, tree):
         texts = []
@@ -273,7 +282,8 @@ class Previews(Centre):
             for node in tree.nodes:
                 name = next((name for name in wanted if node.name.startswith(name)), None)
                 is_way = node.id.startswith(("menu.", "category.", "group."))
-                if node.role not in ("button", "item") or not node.id or not (name or is_way) or "取消" in node.value:
+                if (node.role not in ("button", "item") or not node.id or not (name or is_way)
+                        or "取消" in node.value):
                     continue
                 shown = kiosk.tap(node.id)
                 if name:
@@ -304,7 +314,7 @@ class Previews(Centre):
         wanted = {}
         for name, one in read_content(self.hub).items():
             kind = name.split("/")[0]
-            if kind in "series service room page lendable supply queue request".split() and "card" not in one:
+            if kind in PREVIEWED and "card" not in one:
                 title = one["name"] if isinstance(one["name"], str) else one["name"]["zh"]
                 wanted.setdefault(title, []).append(f"content/{kind}/edit/{one['id']}")
         kiosk.wait_handed_over()

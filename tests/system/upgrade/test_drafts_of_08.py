@@ -1,6 +1,6 @@
-"""`test_drafts_of_08.py FOLDER`: release 0.8 kept one draft for all of a member's changes. That draft
-stays whole and keeps its date, and neither it nor a planned publication goes out with another page.
-"""
+"""`test_drafts_of_08.py FOLDER`: release 0.8 kept one draft for all of a member's changes. That
+draft stays whole and keeps its date. Neither it nor a planned publication goes out with another
+page's change."""
 
 import datetime
 import json
@@ -21,7 +21,8 @@ DAY = datetime.datetime.fromisoformat(WORK["planned_day"] + "T00:00+08:00")
 class DraftsTest(KeptTest):
     def store_draft(self, hub):
         """The row has the form that the hub of 0.8 writes after two forms and a first day."""
-        member = hub.rows("SELECT id FROM member WHERE station = ? AND role = 'head'", STATION)[0]["id"]
+        member = hub.rows("SELECT id FROM member WHERE station = ? AND role = 'head'",
+                          STATION)[0]["id"]
         content = read_content(hub)
         edits = [{"kind": kind, "id": name, "key": key, "now": now,
                   **({"was": content[thing][key]} if key in content[thing] else {})}

@@ -8,7 +8,6 @@
 #include "core/pages/labels.h"
 #include "features/studio/studio.h"
 #include "hub/form/form.h"
-#include "hub/web/editor/values.h"
 #include "hub/web/forms/changed.h"
 
 /* A draft keeps the fields with this prefix. The value of each is a part's id. */
@@ -22,17 +21,32 @@ const struct outline_part *input_choices_find_button(const struct outline *page)
     return page->n > 0 && page->parts[page->n - 1].submits ? &page->parts[page->n - 1] : NULL;
 }
 
-const char *const *input_choices_read(const char *form, struct arena *arena, size_t *n)
+/* Returns {FIELD: id}, without the fields' prefix. The caller owns it. */
+static json_t *parse_choices(const char *form)
 {
-    const char **ids = arena_array(arena, CHOSEN_MAX, sizeof *ids);
-    *n = 0;
-    for (const char *at = form; *at != '\0' && *n < CHOSEN_MAX; at += *at == '&') {
+    json_t *ids = json_object();
+    for (const char *at = form; *at != '\0' && json_object_size(ids) < CHOSEN_MAX;
+         at += *at == '&') {
         size_t len = strcspn(at, "&"), name = strcspn(at, "=&");
         if (str_starts(at, PREFIX) && !str_starts(at, CHANGED_SEEN) && name < len) {
-            ids[(*n)++] = arena_strndup(arena, at + name + 1, len - name - 1);
+            json_object_setn_new(ids, at + strlen(PREFIX), name - strlen(PREFIX),
+                                 json_stringn(at + name + 1, len - name - 1));
         }
         at += len;
     }
+    return ids;
+}
+
+const char *const *input_choices_read(const char *form, struct arena *arena, size_t *n)
+{
+    json_t *chosen = parse_choices(form), *id;
+    const char **ids = arena_array(arena, json_object_size(chosen) + 1, sizeof *ids), *name;
+    *n = 0;
+    json_object_foreach(chosen, name, id)
+    {
+        ids[(*n)++] = arena_strdup(arena, json_string_value(id));
+    }
+    json_decref(chosen);
     return ids;
 }
 
@@ -45,7 +59,7 @@ static json_t *list_current(const struct studio_page *page)
                                               text[LANG_EN] != NULL ? text[LANG_EN] : ""));
     for (const struct outline_part *part = page->parts; part < page->parts + page->n; part++) {
         if (part->tick != NULL && part->state == OUTLINE_CHOSEN) {
-            values_set(values, part->id, part->id);
+            json_object_set_new(values, part->id, json_string(part->id));
         }
     }
     return values;
@@ -62,8 +76,8 @@ const char *input_choices_write_seen(const struct studio_page *page, struct aren
 bool input_choices_catch_up(const struct studio_page *page, const char **form, struct arena *arena)
 {
     bool has_lines = page->input.kind == STUDIO_LINES;
-    json_t *sent = values_parse(*form, arena), *current = list_current(page);
-    json_object_del(sent, VALUES_SEEN);
+    json_t *sent = parse_choices(*form), *current = list_current(page), *id;
+    const char *name;
     json_object_set_new(sent, TEXT,
                         json_make_text(form_take_pasted(*form, "zh", has_lines, arena),
                                        form_take_pasted(*form, "en", has_lines, arena)));
@@ -76,7 +90,11 @@ bool input_choices_catch_up(const struct studio_page *page, const char **form, s
         url_put_encoded(&fields, words[i], strlen(words[i]), "");
     }
     json_object_del(sent, TEXT);
-    *form = arena_printf(arena, "%s%s", values_encode(sent, arena), fields.data);
+    json_object_foreach(sent, name, id)
+    {
+        buf_printf(&fields, "&" PREFIX "%s=%s", name, json_string_value(id));
+    }
+    *form = arena_strdup(arena, fields.data);
     buf_fini(&fields);
     json_decref(current);
     json_decref(sent);
