@@ -171,7 +171,8 @@ class Forms(MenuTest):
         form = self.client.get(next(link for link in offers.links if "services.haircut?" in link))
         shown = read_form(form, EDITOR)[1]
         self.assertIn("理发", shown["f.name"])
-        self.assertEqual((shown["f.starts"], [name for name in shown if "weekdays" in name]), ("", []))
+        self.assertEqual(shown["f.starts"], "")
+        self.assertEqual([name for name in shown if "weekdays" in name], [])
         self.assertNotIn("还没发布", self.read("/content"))
         for link in form.links:
             if "/content/" in link:
