@@ -15,6 +15,12 @@
 
 enum { SECTION_MOST = 16, SHORT_SUBNAME_MOST = 4 };
 
+/* The facts that an errand's rows give for one group of applicants. */
+struct applicant_group {
+    const char *facts[ERRAND_FACTS];
+    struct applicant_group *next;
+};
+
 struct sheet_reading {
     struct errand_list *list;
     const struct errand_header *header;
@@ -29,6 +35,7 @@ struct sheet_reading {
     bool is_alone;     /* This row has a single text. */
     bool is_bare;      /* So has the errand that is being read. */
     struct errand_row errand;
+    struct applicant_group *groups; /* of that errand, before the one that its fields are about */
     size_t errand_row;
     json_t *names; /* the place in the list of the last errand with each name */
 };
@@ -277,6 +284,74 @@ static void add_cells(struct sheet_reading *reading, bool is_first_row)
     }
 }
 
+/* ---- groups of applicants under one merged name ---- */
+
+static bool names_other_applicants(const struct sheet_reading *reading)
+{
+    bool does = false;
+    for (size_t at = 0; at < reading->header->sheet->columns; at++) {
+        const char *text = reading->cells[at], *above = reading->above[at];
+        does |= reading->header->columns[at].role == ERRAND_WHOM && text != NULL && above != NULL &&
+                text[0] != '\0' && above[0] != '\0' && !str_equal(text, above);
+    }
+    return does;
+}
+
+static void end_group(struct sheet_reading *reading)
+{
+    struct applicant_group **last = &reading->groups;
+    while (*last != NULL) {
+        last = &(*last)->next;
+    }
+    *last = arena_alloc(reading->list->arena, sizeof **last);
+    for (int fact = 0; fact < ERRAND_FACTS; fact++) {
+        (*last)->facts[fact] = reading->errand.fields[fact];
+        reading->errand.fields[fact] = NULL;
+    }
+}
+
+static const char *join_lines(const struct sheet_reading *reading, const char *lines)
+{
+    const char *end = strchr(lines, '\n');
+    return end == NULL ? lines
+                       : WRITE(reading, MSG_ERRAND_LIST_AND,
+                               arena_strndup(reading->list->arena, lines, (size_t)(end - lines)),
+                               join_lines(reading, end + 1));
+}
+
+/* A fact in which the groups differ gets a line for each, so that nobody brings another's papers.
+ * Every row of the errand has given the fact a text, or else none has. */
+static const char *join_groups(const struct sheet_reading *reading, enum errand_fact fact)
+{
+    const char *shared = reading->groups->facts[fact], *lines = NULL;
+    bool differs = false;
+    for (const struct applicant_group *one = reading->groups; shared != NULL && one != NULL;
+         one = one->next) {
+        const char *text = one->facts[fact], *whom = one->facts[ERRAND_WHOM];
+        differs |= !str_equal(text, shared) && (text[0] != '\0' || fact == ERRAND_BRING);
+        lines = errand_cell_append(
+            lines,
+            fact == ERRAND_WHOM
+                ? whom
+                : WRITE(reading, MSG_ERRAND_LIST_LABELLED, join_lines(reading, whom),
+                        text[0] != '\0' ? join_lines(reading, text)
+                                        : text_get(LANG_ZH, MSG_ERRANDS_UNSTATED)),
+            reading->list->arena);
+    }
+    return differs ? lines : shared;
+}
+
+static void fold_groups(struct sheet_reading *reading)
+{
+    if (reading->groups != NULL) {
+        end_group(reading);
+        for (enum errand_fact fact = 0; fact < ERRAND_FACTS; fact++) {
+            reading->errand.fields[fact] = join_groups(reading, fact);
+        }
+        reading->groups = NULL;
+    }
+}
+
 /* ---- errands ---- */
 
 static const char *read_name(struct sheet_reading *reading)
@@ -370,6 +445,7 @@ static void end_errand(struct sheet_reading *reading)
     if (name == NULL) {
         return;
     }
+    fold_groups(reading);
     const char *topic = errand->fields[ERRAND_TOPIC], *words = errand->fields[ERRAND_FOUND_BY];
     topic =
         topic != NULL && topic[0] != '\0' ? errand_cell_join(topic, list->arena) : reading->topic;
@@ -423,6 +499,8 @@ static void read_row(struct sheet_reading *reading)
                                               .id = get_cell(reading, reading->cells, COLUMN_ID)};
         reading->errand.fields[ERRAND_NAME] = name;
         reading->errand_row = reading->row;
+    } else if (names_other_applicants(reading)) {
+        end_group(reading);
     }
     reading->is_bare = is_first_row && reading->is_alone;
     add_cells(reading, is_first_row);

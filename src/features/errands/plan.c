@@ -23,6 +23,7 @@ struct planning {
     json_t *claimed;          /* has the id of each errand that a row updates or makes */
     const json_t **stored;    /* for each row: the errand that it updates, or NULL */
     const char **short_names; /* of the rows */
+    const char **identities;  /* likewise, from errands_identify */
     json_t *replaced;         /* for each row: an array of the errands that it replaces */
     json_int_t order;         /* of the last page */
     struct errand_plan plan;
@@ -100,7 +101,7 @@ static void make_id(const struct planning *planning, const struct errand_row *ro
 }
 
 /* From the surest sign to the weakest. */
-enum match { BY_EXPORTED_ID, BY_MADE_ID, BY_LOADED_NAME, BY_NAME, BY_SHORT_NAME, MATCHES };
+enum match { BY_EXPORTED_ID, BY_MADE_ID, BY_LOADED_NAME, BY_NAME, BY_IDENTITY, MATCHES };
 
 static const char *make_page_key(const json_t *page, enum match match, struct arena *arena)
 {
@@ -108,7 +109,7 @@ static const char *make_page_key(const json_t *page, enum match match, struct ar
     return match <= BY_MADE_ID       ? json_word(page, "id")
            : match == BY_LOADED_NAME ? get_digest(page, ERRAND_NAME, arena)
            : match == BY_NAME        ? name
-                                     : errands_shorten_name(name, arena);
+                                     : errands_identify(name, arena);
 }
 
 static void match_rows(struct planning *planning, enum match match)
@@ -127,7 +128,7 @@ static void match_rows(struct planning *planning, enum match match)
         char id[CONTENT_NAME_MAX + 1];
         make_id(planning, &list->rows[i], 0, id);
         const char *keys[MATCHES] = {list->rows[i].id, id, make_digest(name, list->arena), name,
-                                     planning->short_names[i]};
+                                     planning->identities[i]};
         const json_t *page = json_object_get(by_key, keys[match]);
         if (planning->stored[i] == NULL && page != NULL && is_free(planning, page)) {
             planning->stored[i] = page;
@@ -157,15 +158,16 @@ static size_t find_replacing_row(struct planning *planning, const json_t *page, 
 {
     struct errand_list *list = planning->list;
     const char *own = errand_plan_get_field(page, ERRAND_NAME);
+    const char *short_name = errands_shorten_name(own, list->arena);
     struct errand_option options[NAMED_MOST + 1] = {
         {"keep", text_get(list->lang, MSG_ERRAND_PLAN_KEEP_BOTH)}};
     size_t rows[NAMED_MOST + 1] = {list->n}, n = 1;
     for (size_t i = 0; i < list->n; i++) {
-        if (str_equal(planning->short_names[i], name)) {
+        if (str_equal(planning->identities[i], name)) {
             return planning->stored[i] == NULL ? i : list->n;
         }
         if (n <= NAMED_MOST && !is_confirmed(page) &&
-            is_similar(planning->short_names[i], name,
+            is_similar(planning->short_names[i], short_name,
                        errand_plan_get_field(page, ERRAND_FOUND_BY))) {
             rows[n] = i;
             options[n++] = (struct errand_option){
@@ -207,7 +209,7 @@ static void find_replaced(struct planning *planning)
             (is_confirmed(page) && json_word(page, "station")[0] != '\0')) {
             continue;
         }
-        const char *name = make_page_key(page, BY_SHORT_NAME, planning->list->arena);
+        const char *name = make_page_key(page, BY_IDENTITY, planning->list->arena);
         if (json_object_get(answered, name) == NULL) {
             json_object_set_new(answered, name,
                                 json_integer((json_int_t)find_replacing_row(planning, page, name)));
@@ -474,6 +476,7 @@ struct errand_plan errand_plan_make(struct errand_list *list, const json_t *cont
         .replaced = json_array(),
         .stored = arena_array(list->arena, list->n + 1, sizeof(const json_t *)),
         .short_names = arena_array(list->arena, list->n + 1, sizeof(const char *)),
+        .identities = arena_array(list->arena, list->n + 1, sizeof(const char *)),
         .plan = {.after = json_copy((json_t *)content),
                  .changes = arena_array(list->arena, list->n + 1, sizeof(struct errand_change))}};
     for (size_t i = 0; i < json_array_size(pages); i++) {
@@ -486,6 +489,7 @@ struct errand_plan errand_plan_make(struct errand_list *list, const json_t *cont
     for (size_t i = 0; i < list->n; i++) {
         planning.short_names[i] =
             errands_shorten_name(list->rows[i].fields[ERRAND_NAME], list->arena);
+        planning.identities[i] = errands_identify(list->rows[i].fields[ERRAND_NAME], list->arena);
         json_array_append_new(planning.replaced, json_array());
     }
     for (enum match match = 0; match < MATCHES; match++) {

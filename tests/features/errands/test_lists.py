@@ -2,9 +2,13 @@
 
 import collections
 import html
+import io
+import itertools
 import pathlib
 import random
 import re
+
+import openpyxl
 
 import ending
 import stations
@@ -159,6 +163,27 @@ class Files(GuideTest):
         self.assertEqual([one["bring"] for one in loaded.values()],
                          [*whole, "身份证\n照片2张\n申请表（窗口领）\n钥匙", "乙证"])
 
+    def test_groups_of_applicants_under_a_merged_name_keep_their_own_facts(self):
+        """Each errand has two groups, which differ in another set of the three facts."""
+        book, expected = openpyxl.Workbook(), {}
+        book.active.append(("事项名称", "办理对象", "申请材料", "办理地点", "办理时限"))
+        ours, theirs = ("户口簿", "一楼", "三天"), ("居住证", "二楼", "十天")
+        for number, differs in enumerate(itertools.product((False, True), repeat=3)):
+            other = [new if does else old for old, new, does in zip(ours, theirs, differs)]
+            name, first = f"登记{number}", book.active.max_row + 1
+            for row in ((name, "本地人", *ours), (None, None, "照片"), (None, "外地人", *other),
+                        (None, None, "照片")):
+                book.active.append(row)
+            book.active.merge_cells(f"A{first}:A{first + 3}")
+            expected[name] = ["本地人\n外地人",
+                              "本地人：户口簿，照片\n外地人：居住证，照片" if differs[0] else "户口簿\n照片",
+                              *(f"本地人：{ours[at]}\n外地人：{theirs[at]}" if differs[at] else ours[at]
+                                for at in (1, 2))]
+        book.save(file := io.BytesIO())
+        _, loaded = self.load_alone(file.getvalue())
+        self.assertEqual({name: [one[key] for key in ("whom", "bring", "where", "takes")]
+                          for name, one in loaded.items()}, expected)
+
     def test_titles_and_notes_among_the_names_are_no_errands(self):
         table = write_csv([("主项", "子项", "材料", "费用"), ("一、民政类",), ("甲证", "新办", "甲", "无"),
                            ("", "遗失后的补办", "乙", "无"), ("（二）社保类",), ("丙登记",), ("", "", "丙"),
@@ -284,6 +309,33 @@ class Changes(GuideTest):
         for guide, places in ((self.guide, ["区里", "本站"]), (other, ["区里", "区里"])):
             shown = re.findall(r"read=page\.(errand-[0-9a-f]{12})", text(guide.open()))
             self.assertEqual(sorted(pages[one]["card"]["where"] for one in shown), places)
+
+
+class Namesakes(GuideTest):
+    # As offices name them, by the id of the shipped errand.
+    SAME = {"id-card": "居民身份证申领", "residence": "居住证办理", "social-security-card": "社会保障卡申领",
+            "low-income": "最低生活保障申请", "disability-card": "残疾人证新办", "old-age": "高龄补贴发放",
+            "senior-card": "老年优待卡", "public-housing": "公共租赁住房申请", "proof-of-address": "开具居住证明",
+            "resident-health-cover": "城乡居民基本医疗保险参保登记", "party-transfer": "党员组织关系转接",
+            "self-employed-cover": "灵活就业参保登记", "veteran-card": "退役军人优待证申领",
+            "childbirth-register": "生育服务登记", "resident-pension": "城乡居民基本养老保险参保登记"}
+    # These rows answer only a part of the shipped errand, or something else.
+    OTHER = ("身份证复印", "临时身份证", "社会保障卡挂失", "残疾人证换领", "低保停发", "结婚登记", "特困人员认定")
+
+    def list_shipped(self, guide):
+        return set(re.findall(rf"read=page\.{guide.station}-([\w-]+)", text(guide.open())))
+
+    def test_a_row_hides_the_shipped_errand_whichever_came_first(self):
+        shipped = self.list_shipped(self.guide)
+        self.assertLess(set(self.SAME), shipped)
+        for names, hidden in (self.OTHER, set()), (self.SAME.values(), set(self.SAME)):
+            table = write_csv([("事项", "地点"), *((name, "一楼") for name in names)])
+            self.guide.load(table, **{"for": "all"} if hidden else {})
+            self.assertEqual(shipped - self.list_shipped(self.guide), hidden)
+            if not hidden:
+                stations.answer_wizard(self.client, stations.REST_STOP)
+        later = Guide(self.hub, self.client, stations.answer_wizard(self.client, stations.POINT))
+        self.assertEqual(shipped - self.list_shipped(later), set(self.SAME))
 
 
 class Residents(GuideTest):

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/utf8.h"
 #include "core/i18n/word_list.h"
 
 static const struct {
@@ -39,6 +40,35 @@ const char *errands_shorten_name(const char *name, struct arena *arena)
     name += strlen(name) >= start + LEAST_BYTES ? start : 0;
     size_t len = strlen(name), end = word_list_measure_end(MSG_ERRAND_WORDS_VERBS, name);
     return len >= end + LEAST_BYTES && end > 0 ? arena_strndup(arena, name, len - end) : name;
+}
+
+/* Returns the first entry "FROM=TO" of the list of spellings whose FROM the text begins with. */
+static const char *find_spelling(const char *list, const char *text, size_t first_len)
+{
+    char first[8] = "|";
+    memcpy(first + 1, text, first_len);
+    for (const char *at = list; (at = strstr(at, first)) != NULL; at++) {
+        if (strncmp(at + 1, text, strcspn(at + 1, "=")) == 0) {
+            return at + 1;
+        }
+    }
+    return NULL;
+}
+
+const char *errands_identify(const char *name, struct arena *arena)
+{
+    const char *list = text_get(LANG_ZH, MSG_ERRAND_WORDS_SPELLINGS), *whole = name;
+    for (size_t at = 0, len = 0; name[at] != '\0'; at += len) {
+        (void)utf8_next(name + at, strlen(name + at), &len);
+        const char *entry = find_spelling(list, name + at, len);
+        if (entry != NULL) {
+            const char *to = strchr(entry, '=') + 1;
+            len = strcspn(to, "|");
+            name = arena_printf(arena, "%.*s%.*s%s", (int)at, name, (int)len, to,
+                                name + at + (to - 1 - entry));
+        }
+    }
+    return errands_shorten_name(name[0] != '\0' ? name : whole, arena);
 }
 
 /* The pages were just allocated in the caller's arena, so they may still be changed. */
@@ -80,7 +110,7 @@ void errands_link(struct catalogue *catalogue, struct arena *arena)
         }
         if (page->is_errand) {
             all[n++] = (struct named_errand){
-                errands_shorten_name(text_in(page->name, LANG_ZH), &scratch),
+                errands_identify(text_in(page->name, LANG_ZH), &scratch),
                 2 * (page->card.checked != 0) + (page->station[0] != '\0'), page};
         }
     }

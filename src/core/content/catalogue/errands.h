@@ -11,9 +11,11 @@ const char *errands_label_fact(enum errand_fact fact, enum lang lang);
 /* Returns a card's date, or 0 if it is the one that releases up to 0.8 shipped. */
 day_number errands_count_date(day_number checked);
 
-/* Returns a Chinese name without a verb such as 申请 at either end. Two errands that then have the
- * same name are the same one. */
+/* Returns a Chinese name without a verb such as 申请 at either end. */
 const char *errands_shorten_name(const char *name, struct arena *arena);
+/* Returns the short name in one spelling, such as 社保卡 for 社会保障卡申领、挂失. Two errands for
+ * which this is equal are the same one. */
+const char *errands_identify(const char *name, struct arena *arena);
 /* Fills in the `replacements` of a catalogue's pages while it is being loaded. An errand replaces
  * those that its card names. Of two that are the same one, a confirmed one replaces the other, and
  * otherwise a station's own replaces a shared one. */
