@@ -71,6 +71,9 @@ class SearchesTest(StageTest):
         page = self.searcher.get_page("游泳")
         self.assertIn('id="nothing"', page)
         self.assertEqual(re.findall(r'href="[./]*R/\w+/([\w-]+)', page), ["message"])
+        link = re.search(r'href="[./]*(R/[^"]*)"', page)[1]
+        self.assertRegex(self.searcher.resident.get("/" + link).body.decode(),
+                         r"<textarea[^>]*>\s*游泳</textarea>")
 
     def test_a_centre(self):
         self.searcher = Searcher(self.stage, stations.CENTRE)

@@ -63,6 +63,16 @@ static const char *get_settled(const struct phone_form *form, const char *name)
     return NULL;
 }
 
+static bool is_first_text(const struct phone_form *form, const char *name)
+{
+    for (size_t i = 0; i < form->kind->fields_len; i++) {
+        if (form->kind->fields[i].kind == FIELD_TEXT) {
+            return str_equal(name, phone_in_name(&form->intake.call, &form->kind->fields[i], ""));
+        }
+    }
+    return false;
+}
+
 const char *phone_form_value(const struct phone_form *form, const char *name)
 {
     if (form->session != NULL && str_equal(name, PHONE_IN_SESSION)) {
@@ -70,6 +80,9 @@ const char *phone_form_value(const struct phone_form *form, const char *name)
     }
     if (form->get != NULL) {
         return form->get(form->ctx, name);
+    }
+    if (form->words != NULL && is_first_text(form, name)) {
+        return form->words;
     }
     const char *settled = get_settled(form, name);
     return settled != NULL ? settled : get_filled(form, name);

@@ -25,6 +25,7 @@ struct phone_form {
     const void *ctx;
     const struct draft_place *place; /* answers the first question for a place; may be NULL */
     const char *settled;             /* FIELD.OPTION is chosen at first; may be NULL */
+    const char *words;               /* answer the first question for a text; may be NULL */
     const char *session;             /* is booked, so no date is asked; may be NULL */
     bool has_booked, is_waiting;     /* as in struct intake */
     bool cannot_join;                /* phone_form_compose sets it (service/intent/alike.h). */

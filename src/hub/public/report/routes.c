@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/utf8.h"
 #include "features/emergency/life.h"
 #include "hub/public/frame/allow.h"
 #include "hub/public/report/report.h"
@@ -81,6 +82,9 @@ static bool begin(struct report *report)
     const struct request_kind *kind =
         catalogue_find_offered(catalogue, report->kind_id, origin->station);
     if (kind != NULL && poster_accepts(kind, origin->station)) {
+        const char *words = route_query(visit->call, "q"); /* of a search without an answer */
+        bool has_words = kind == catalogue_find_message(catalogue, origin->station) &&
+                         utf8_is_valid(words, strlen(words));
         report->form =
             (struct phone_form){.html = html,
                                 .station = origin->station,
@@ -88,7 +92,8 @@ static bool begin(struct report *report)
                                 .get = visit->is_post ? get_posted : NULL,
                                 .ctx = visit,
                                 .place = has_place ? &report->place : NULL,
-                                .settled = route_query(visit->call, REPORT_SETTLED_QUERY)};
+                                .settled = route_query(visit->call, REPORT_SETTLED_QUERY),
+                                .words = has_words ? words : NULL};
         phone_form_begin(&report->form);
         return true;
     }

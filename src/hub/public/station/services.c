@@ -251,8 +251,9 @@ static struct station_row make_function_row(const struct station_visit *page,
                                 .title = SAY(page, pages[function].title)};
 }
 
-/* The one way to ask is a message, or else the station's number. */
-static void put_nothing(struct station_visit *page)
+/* The one way to ask is a message that begins with the search's words, or else the station's
+ * number. */
+static void put_nothing(struct station_visit *page, const char *typed)
 {
     struct html *html = &page->visit.html;
     const char *phone = page->visit.station->phone;
@@ -264,7 +265,10 @@ static void put_nothing(struct station_visit *page)
     html_button(html,
                 form != NULL
                     ? (struct web_button){SAY(page, MSG_SEARCH_SEND), "pencil", "large full",
-                                          .href = public_link(&page->visit, form)}
+                                          .href = public_link(
+                                              &page->visit,
+                                              arena_printf(html->arena, "%s?q=%s", form,
+                                                           url_encode(html->arena, typed, "")))}
                     : (struct web_button){phone, "phone", "large full",
                                           .href = html_address(html->arena, "tel:%s", phone)});
 }
@@ -306,7 +310,7 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
             continue;
         }
         if (listed == 0 && is_related) {
-            put_nothing(page);
+            put_nothing(page, typed);
         }
         if (listed++ == 0) {
             station_begin_rows(page,
@@ -317,7 +321,7 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
     if (listed > 0) {
         station_end_rows(page);
     } else if (!is_crisis && !has_hours) {
-        put_nothing(page);
+        put_nothing(page, typed);
     }
     /* The word list misses some crises, so a search without an answer gives the emergency numbers.
      */
