@@ -21,6 +21,7 @@
 #include "hub/serve/standby.h"
 #include "hub/threads/monitor.h"
 #include "hub/web/pictures/pictures.h"
+#include "hub/web/setup/setup.h"
 #include "hub/web/shell/html.h"
 #include "hub/web/updates/updates.h"
 #include "service/sync/server.h"
@@ -301,7 +302,7 @@ static size_t body_max(void *ctx, const char *method, const char *path)
     }
     if (str_starts(path, COUNTER_ROOT COUNTER_STUDIO) ||
         str_starts(path, COUNTER_ROOT COUNTER_CONTENT) ||
-        str_starts(path, COUNTER_ROOT UPDATES_ROOT)) {
+        str_starts(path, COUNTER_ROOT SETUP_ROOT) || str_starts(path, COUNTER_ROOT UPDATES_ROOT)) {
         return COUNTER_STUDIO_FORM_MAX;
     }
     return route->handle == handle_call           ? BODY_MAX

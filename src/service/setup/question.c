@@ -33,6 +33,21 @@ json_t *question_find_value(const json_t *object, const char *path, struct arena
     return (json_t *)object;
 }
 
+void question_set_value(json_t *object, const char *path, json_t *value, struct arena *arena)
+{
+    const char *dot = strrchr(path, '.'), *key = dot != NULL ? dot + 1 : path;
+    json_t *holder =
+        question_find_value(object, arena_strndup(arena, path, (size_t)(key - path)), arena);
+    int64_t place = 0;
+    if (json_is_array(holder) && str_to_int(key, 0, INT32_MAX, &place)) {
+        json_array_set_new(holder, (size_t)place, value);
+    } else if (value != NULL) {
+        json_object_set_new(holder, key, value);
+    } else {
+        json_object_del(holder, key);
+    }
+}
+
 static struct slot find_slot(const struct question *question, const json_t *object)
 {
     struct arena *arena = question->examples->arena;
@@ -73,18 +88,22 @@ static const char *read_value(struct slot slot)
 
 static const char *read_words(struct slot slot)
 {
-    return json_text(json_object_get(slot.holder, slot.key), slot.lang);
+    return json_text(question_find_value(slot.holder, slot.key, slot.arena), slot.lang);
 }
 
 static const struct rule *find_rule(const struct question *question)
 {
     const struct shape *shape = question->example->section->shape;
-    const char *path = node_word(question->entry, "key");
-    const struct rule *outer =
-        rule_find(shape, arena_strndup(question->examples->arena, path, strcspn(path, ".")));
-    return outer->item != NULL && outer->item->shape != NULL
-               ? rule_find(outer->item->shape, strrchr(path, '.') + 1)
-               : content_key_of(shape, path).rule;
+    const struct rule *rule = NULL;
+    for (const char *path = node_word(question->entry, "key"); path[0] != '\0';) {
+        size_t len = strcspn(path, ".");
+        rule = rule != NULL && rule->item != NULL
+                   ? rule->item
+                   : rule_find(shape, arena_strndup(question->examples->arena, path, len));
+        shape = rule->shape;
+        path += len + (path[len] == '.');
+    }
+    return rule;
 }
 
 enum moment_kind question_find_moment(const struct question *question)
@@ -122,7 +141,9 @@ static const char *write_value(struct slot slot, const char *typed)
                       slot.question->examples->today)) {
         problem = text_get(slot.lang, MSG_QUESTIONS_PAST);
     }
-    json_object_set_new(slot.holder, slot.key, value);
+    if (value != NULL) {
+        question_set_value(slot.holder, slot.key, value, slot.arena);
+    }
     return problem;
 }
 
@@ -386,6 +407,7 @@ static const struct {
     [QUESTION_EVE] = {"eve", "", read_eve, write_eve},
     [QUESTION_PEOPLE] = {"people", "", read_people, write_people},
     [QUESTION_OWN] = {"own", "", read_own, write_own},
+    [QUESTION_LINES] = {"lines", "", read_words, write_value},
 };
 
 enum question_type question_parse_type(const char *word)
@@ -415,6 +437,11 @@ const char *question_write(const struct question *question, json_t *object)
         if (question->present[lang] != NULL && str_equal(question->present[lang], typed)) {
             return NULL;
         }
+    }
+    if (typed[0] == '\0' && question->is_optional) {
+        question_set_value(object, node_word(question->entry, "key"), NULL,
+                           question->examples->arena);
+        return NULL;
     }
     bool may_be_empty = question->type == QUESTION_OWN ||
                         (question->type == QUESTION_PRICE && !question->is_required);

@@ -20,6 +20,7 @@ enum question_type {
     QUESTION_EVE,      /* "16:00" on the day before, which is stored as minutes before the start */
     QUESTION_PEOPLE,   /* "2" in each turn, which is stored as the number of places */
     QUESTION_OWN,      /* a text, or "" for the example's general words */
+    QUESTION_LINES,    /* a text of several lines */
     QUESTION_TYPES
 };
 
@@ -30,7 +31,9 @@ struct question {
     const char *problem;
     enum question_type type;
     bool is_required;
-    bool is_folded; /* A form shows it on request. */
+    bool is_optional; /* An empty answer removes the key. */
+    bool is_long;     /* A form gives it a whole line. */
+    bool is_folded;   /* A form shows it on request. */
     /* The rest is private. */
     const char *present[LANG_COUNT]; /* the answer that changes nothing, or NULL */
     const char *general[LANG_COUNT]; /* the example's words, for QUESTION_OWN */
@@ -49,11 +52,13 @@ size_t question_list_choices(const struct question *question, const struct quest
 /* Whether the answer is typed as a date, as dates or as a time. */
 enum moment_kind question_find_moment(const struct question *question);
 
-/* ---- for questions.c ---- */
+/* ---- for the other files of this folder ---- */
 
 enum question_type question_parse_type(const char *word);
 /* The value at a path such as "urgencies.usual.within" or "sections.0.body", or NULL. */
 json_t *question_find_value(const json_t *object, const char *path, struct arena *arena);
+/* Takes `value`, and puts it at such a path. NULL removes the key. */
+void question_set_value(json_t *object, const char *path, json_t *value, struct arena *arena);
 /* Returns -1 for an event without turns. */
 json_int_t question_count_turns(const json_t *event, struct arena *arena);
 /* Returns NULL if the question cannot be asked of this object. */

@@ -389,14 +389,16 @@ static void spread_name(const struct questions *questions, const json_t *before,
 static void spread_answers(const struct questions *questions, json_t *before, json_t *content)
 {
     const struct examples *examples = questions->examples;
-    for (const struct node *name = examples_first(questions->programme->takes); name != NULL;
-         name = name->next) {
+    const struct node *takes = questions->programme != NULL ? questions->programme->takes : NULL;
+    for (const struct node *name = examples_first(takes); name != NULL; name = name->next) {
         const struct example *example = examples_find(examples, name->text, NULL);
         if (example != NULL) {
             match_twins(find_object(content, example), content, examples->arena);
         }
     }
-    spread_name(questions, before, content);
+    if (takes != NULL) {
+        spread_name(questions, before, content);
+    }
     follow_changes(before, content, FOLLOW_EVERYWHERE, examples->arena);
     json_decref(before);
 }

@@ -13,6 +13,7 @@
 #include "core/store/internal.h"
 #include "core/store/revision.h"
 #include "service/setup/questions.h"
+#include "service/setup/second.h"
 #include "service/setup/tree.h"
 
 #define LOG_MODULE "setup"
@@ -55,12 +56,11 @@ static bool is_id_used(struct store *store, const struct examples *examples, con
     return is_used;
 }
 
-static const char *make_station_id(struct store *store, const struct examples *examples,
-                                   const char *name)
+const char *setup_make_id(const struct examples *examples, const char *name)
 {
     for (uint64_t hash = hash_text(HASH_BEGIN, name);; hash++) {
         const char *id = arena_printf(examples->arena, "s%04x", (unsigned)(hash & 0xFFFF));
-        if (!is_id_used(store, examples, id)) {
+        if (!is_id_used(examples->store, examples, id)) {
             return id;
         }
     }
@@ -270,9 +270,20 @@ void setup_remove_empty_tiles(json_t *content, const char *station)
     json_decref(menus);
 }
 
-static bool add_programmes(struct builder *builder, json_t *bare, struct addition *out)
+static void fit_to_station(const struct builder *builder, json_t *content)
 {
     const struct example *form = NULL;
+    while ((form = examples_find(builder->adoption.examples, "requests", form)) != NULL) {
+        if (form->own != NULL) {
+            handling_apply(&builder->adoption, &builder->kinds, form,
+                           choose_handling(builder, form), content);
+        }
+    }
+    setup_remove_empty_tiles(content, builder->adoption.station);
+}
+
+static bool add_programmes(struct builder *builder, json_t *bare, struct addition *out)
+{
     if (!take_kind(builder)) {
         return false;
     }
@@ -285,14 +296,68 @@ static bool add_programmes(struct builder *builder, json_t *bare, struct additio
             return false;
         }
     }
-    while ((form = examples_find(builder->adoption.examples, "requests", form)) != NULL) {
-        if (form->own != NULL) {
-            handling_apply(&builder->adoption, &builder->kinds, form,
-                           choose_handling(builder, form), out->content);
-        }
-    }
-    setup_remove_empty_tiles(out->content, builder->adoption.station);
+    fit_to_station(builder, out->content);
     return true;
+}
+
+/* ---- a copy of another station ---- */
+
+/* Of the model's own keys, these two only say which forms and tiles it has. */
+static void copy_station_keys(const struct second_station *second, json_t *content)
+{
+    json_t *check_in = json_deep_copy(json_object_get(second->model_keys, "check_in"));
+    json_object_del(check_in, "grid");
+    (void)copy_set(content, &(struct thing){"station", second->id, "", "check_in"}, check_in);
+    (void)copy_set(content, &(struct thing){"station", second->id, "", "declines"},
+                   json_object_get(second->model_keys, "declines"));
+    json_decref(check_in);
+}
+
+/* A fact without an answer has not been reviewed, so the station is refused. */
+static bool answer_parts(const struct second_station *second, const struct setup_order *order,
+                         struct second_part *part, json_t *content)
+{
+    json_t *left_out = json_array();
+    bool is_answered = true;
+    for (; is_answered && part != NULL; part = part->next) {
+        bool is_taken = !part->is_optional;
+        for (size_t i = 0; i < order->programmes_len; i++) {
+            is_taken = is_taken || str_equal(order->programmes[i], part->key);
+        }
+        if (!is_taken) {
+            json_array_append_new(left_out, json_string(part->object));
+            continue;
+        }
+        for (size_t i = 0; i < part->questions.n; i++) {
+            is_answered &= json_object_get(order->facts, part->questions.all[i].name) != NULL;
+        }
+        questions_load(&part->questions, order->facts);
+        is_answered = is_answered && second_fill_part(second, part, content);
+    }
+    second_leave_out(second, content, left_out);
+    json_decref(left_out);
+    return is_answered;
+}
+
+static bool add_copies(struct builder *builder, const json_t *bare, struct addition *out)
+{
+    const struct setup_order *order = builder->order;
+    struct adoption *adoption = &builder->adoption;
+    struct second_station second;
+    *out = (struct addition){json_copy((json_t *)bare), json_array(), json_array()};
+    bool is_made = second_begin(&second, adoption->examples, order->model, adoption->station);
+    if (is_made) {
+        struct second_part *parts = second_list_parts(&second, &order->answers, LANG_EN);
+        json_object_update(out->content, second.objects);
+        copy_station_keys(&second, out->content);
+        is_made = answer_parts(&second, order, parts, out->content);
+    }
+    if (is_made) {
+        adoption_begin(adoption, adoption->examples, second.id, out->content);
+        fit_to_station(builder, out->content);
+    }
+    second_fini(&second);
+    return is_made;
 }
 
 enum status setup_make_station(struct examples *examples, const struct setup_order *order,
@@ -305,14 +370,16 @@ enum status setup_make_station(struct examples *examples, const struct setup_ord
         return status;
     }
     builder.kind = kinds_find(&builder.kinds, order->kind);
-    *station = make_station_id(examples->store, examples, order->answers.texts[SETUP_NAME]);
-    json_t *bare = builder.kind != NULL ? make_bare(examples, order, *station) : NULL;
+    *station = setup_make_id(examples, order->answers.texts[SETUP_NAME]);
+    json_t *bare =
+        builder.kind != NULL || order->model != NULL ? make_bare(examples, order, *station) : NULL;
     if (bare == NULL) {
         return ERR_PARSE;
     }
     adoption_begin(&builder.adoption, examples, *station, bare);
     struct nearby nearby = order->nearby;
-    if (!add_programmes(&builder, bare, out) ||
+    if (!(order->model != NULL ? add_copies(&builder, bare, out)
+                               : add_programmes(&builder, bare, out)) ||
         !nearby_add(&nearby, (struct nearby_target){out->content, *station, NULL, ""}, LANG_EN,
                     examples->arena) ||
         !is_sound(examples, bare, out->content)) {

@@ -15,13 +15,15 @@
 struct setup_order {
     const struct member *by;
     const char *kind;
+    const char *model; /* the station that it is copied from (service/setup/second.h), or NULL */
     struct setup_answers answers; /* which setup_check has accepted */
     struct nearby nearby;         /* which nearby_check has accepted */
     struct setup_lacking lacking;
     struct opening_week week;
     const char *night_phone; /* "" if there is none */
     enum handling handling;  /* of the reports */
-    /* Their keys. A programme stays off if it is unknown, or if `facts` lacks an answer. */
+    /* Their keys. A programme stays off if it is unknown, or if `facts` lacks an answer. With a
+     * model, they are the keys of the optional parts that are taken. */
     const char *const *programmes;
     size_t programmes_len;
     json_t *facts; /* the answers to their questions (service/setup/questions.h) */
@@ -40,6 +42,8 @@ bool setup_may(const struct member *member);
  * tab, or NULL. */
 const char *setup_find_started(struct store *store, const char *name, bool is_first);
 
+/* The id that a new station with this name gets. */
+const char *setup_make_id(const struct examples *examples, const char *name);
 /* Makes the content that the order leads to, and stores nothing. The examples serve only this one
  * order. After OK the caller ends *out with addition_fini. ERR_PARSE: the result is not valid
  * content, and the log says why. */

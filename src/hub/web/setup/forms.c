@@ -76,6 +76,7 @@ static void keep_texts(struct setup_order *order, struct arena *arena)
     }
     order->programmes = keys;
     order->kind = arena_strdup(arena, order->kind);
+    order->model = order->model != NULL ? arena_strdup(arena, order->model) : NULL;
     order->night_phone = arena_strdup(arena, order->night_phone);
 }
 

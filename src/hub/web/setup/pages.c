@@ -1,4 +1,5 @@
 /* The pages of the wizard. */
+#include "core/content/catalogue/catalogue.h"
 #include "core/i18n/opening_words.h"
 #include "hub/web/frame.h"
 #include "hub/web/health/findings.h"
@@ -44,8 +45,11 @@ static struct markup summarise_step(const struct wizard *wizard, struct html *ht
             html, "<small>%s</small>",
             opening_say(html->arena, html->lang, &wizard->hours.week, OPENING_STAFFED));
     }
-    return html_format(html, "<small>%s<br>%s</small>", wizard->answers.texts[SETUP_NAME],
-                       examples_text(yaml_get(wizard->kind->entry, "name"), html->lang));
+    return html_format(
+        html, "<small>%s<br>%s</small>", wizard->answers.texts[SETUP_NAME],
+        wizard->model != NULL
+            ? html_say(html, MSG_SETUP_COPY_OF, text_in(wizard->model->name, html->lang))
+            : examples_text(yaml_get(wizard->kind->entry, "name"), html->lang));
 }
 
 static void put_side(const struct wizard *wizard, struct html *html, int current)

@@ -72,8 +72,12 @@ static void put_list(struct html *html, const struct question *question,
 static void put_question(struct html *html, const struct question *question,
                          const struct station *station)
 {
-    struct web_field field = {question->label, question->name, get_typed(question),
-                              .id = question->name, .error = question->problem};
+    struct web_field field = {question->label,
+                              question->name,
+                              get_typed(question),
+                              .id = question->name,
+                              .error = question->problem,
+                              .classes = question->is_long ? "long" : NULL};
     switch (question->type) {
     case QUESTION_WEEKDAYS:
         html_write(html, "<div class=\"weekday-ticks\"><span>%s</span>", question->label);
@@ -86,6 +90,9 @@ static void put_question(struct html *html, const struct question *question,
     case QUESTION_LIMIT:
     case QUESTION_PERIOD:
         put_list(html, question, &field, station);
+        break;
+    case QUESTION_LINES:
+        html_textarea(html, field);
         break;
     default:
         field.more = question_find_moment(question) != MOMENT_NONE
@@ -131,13 +138,14 @@ void question_fields_put(struct html *html, const struct questions *questions)
 
 /* Returns NULL if the field was not sent. */
 static const char *find_field(const struct turn *turn, const char *form, const char *name,
-                              struct arena *arena)
+                              bool has_lines, struct arena *arena)
 {
     size_t len = 0;
     if (form == NULL) {
         return turn != NULL ? turn_query(turn, name) : NULL;
     }
-    return form_find(form, name, &len) != NULL ? form_take_pasted(form, name, false, arena) : NULL;
+    return form_find(form, name, &len) != NULL ? form_take_pasted(form, name, has_lines, arena)
+                                               : NULL;
 }
 
 static bool read_fields(const struct turn *turn, const char *form, struct questions *questions)
@@ -146,12 +154,14 @@ static bool read_fields(const struct turn *turn, const char *form, struct questi
     for (size_t i = 0; i < questions->n; i++) {
         struct arena *arena = questions->examples->arena;
         struct question *question = &questions->all[i];
-        const char *typed = find_field(turn, form, question->name, arena);
+        const char *typed =
+            find_field(turn, form, question->name, question->type == QUESTION_LINES, arena);
         bool has_ticks = question->type == QUESTION_RHYTHM || question->type == QUESTION_WEEKDAYS;
         if (typed != NULL && has_ticks && str_equal(typed, TICKED)) {
             struct recurrence days = {.kind = RECUR_WEEKLY};
             for (int day = MONDAY; day <= SUNDAY; day++) {
-                const char *tick = find_field(turn, form, name_tick(question, day, arena), arena);
+                const char *tick =
+                    find_field(turn, form, name_tick(question, day, arena), false, arena);
                 days.weekday_mask |= (uint8_t)(tick != NULL && tick[0] != '\0' ? 1U << day : 0);
             }
             typed = rhythm_encode(&days, arena);

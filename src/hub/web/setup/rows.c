@@ -4,8 +4,11 @@
 #include <strings.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/content/diff/copy.h"
 #include "hub/form/form.h"
 #include "hub/web/setup/question_fields.h"
+#include "service/setup/second.h"
 
 const char *const setup_handling_words[HANDLINGS] = {"by_day", "relay", "any_hour"};
 
@@ -144,10 +147,53 @@ bool setup_rows_can_offer(const struct wizard *wizard, const struct programme *p
            !kinds_list_has(yaml_get(wizard->kind->entry, "always"), programme->key);
 }
 
+static void add_part(const struct wizard *wizard, struct setup_rows *rows,
+                     const struct second_station *second, struct second_part *part)
+{
+    struct setup_row *row = append_row(wizard->turn->arena, &rows->first);
+    *row = (struct setup_row){part->key,           part->name,
+                              part->line,          .is_fixed = !part->is_optional,
+                              .is_answered = true, .questions = part->questions};
+    row->is_ticked = row->is_fixed ||
+                     (rows->is_suggestion ? part->is_suggested : is_ticked(wizard, rows, row->key));
+    if (rows->is_suggestion) {
+        return;
+    }
+    (void)question_fields_read(wizard->fields, &row->questions);
+    /* The model may have changed since the form was shown. */
+    for (size_t i = 0; row->is_ticked && i < row->questions.n; i++) {
+        rows->has_mistake |=
+            form_find(wizard->fields, row->questions.all[i].name, &(size_t){0}) == NULL;
+    }
+    json_t *trial = json_copy(second->objects);
+    rows->has_mistake |= row->is_ticked && !questions_fill(&row->questions, trial);
+    json_decref(trial);
+}
+
+static void add_parts(struct wizard *wizard, struct setup_rows *rows)
+{
+    struct second_station second;
+    if (second_begin(&second, &wizard->examples, wizard->model->id,
+                     setup_make_id(&wizard->examples, wizard->answers.texts[SETUP_NAME]))) {
+        for (struct second_part *part =
+                 second_list_parts(&second, &wizard->answers, wizard->turn->lang);
+             part != NULL; part = part->next) {
+            add_part(wizard, rows, &second, part);
+        }
+    }
+    second_fini(&second);
+}
+
 struct setup_rows setup_rows_read(struct wizard *wizard)
 {
     struct setup_rows rows = {.is_suggestion =
                                   !str_equal(read_field(wizard, SETUP_SEEN), wizard->kind->id)};
+    if (wizard->model != NULL) {
+        /* The model's forms keep their promises, unless nobody here can be reached at night. */
+        rows.handling = HANDLING_ANY_HOUR;
+        add_parts(wizard, &rows);
+        return rows;
+    }
     rows.handling = read_handling(wizard, &rows);
     add_rows(wizard, &rows, yaml_first(wizard->kind->entry, "rows"), &rows.first);
     for (size_t i = 0; !rows.is_suggestion && i < wizard->examples.programmes_len; i++) {
@@ -216,8 +262,13 @@ static void add_ticked(const struct setup_row *row, const char **keys, struct se
 struct setup_order setup_rows_make_order(const struct wizard *wizard, const struct setup_rows *rows)
 {
     const struct turn *turn = wizard->turn;
-    const char **keys = arena_array(turn->arena, wizard->examples.programmes_len, sizeof *keys);
+    size_t most = wizard->examples.programmes_len;
+    for (const struct setup_row *row = rows->first; row != NULL; row = row->next) {
+        most++;
+    }
+    const char **keys = arena_array(turn->arena, most, sizeof *keys);
     struct setup_order order = {.kind = wizard->kind->id,
+                                .model = wizard->model != NULL ? wizard->model->id : NULL,
                                 .answers = wizard->answers,
                                 .nearby = wizard->nearby,
                                 .week = wizard->hours.week,
@@ -231,8 +282,10 @@ struct setup_order setup_rows_make_order(const struct wizard *wizard, const stru
     return order;
 }
 
-const char *setup_rows_find_home(const struct wizard *wizard)
+const char *setup_rows_find_home(const json_t *content)
 {
-    const char *key = yaml_first(wizard->kind->entry, "always")->text;
-    return find_example(wizard, examples_find_programme(&wizard->examples, key))->own;
+    json_t *menus = copy_list(content, "menu");
+    const char *id = json_word(json_array_get(menus, 0), "id");
+    json_decref(menus);
+    return id;
 }

@@ -14,6 +14,7 @@
 struct setup_row {
     const char *key, *name, *line, *icon;
     bool is_ticked;
+    bool is_fixed; /* It has no tick, and is always taken. */
     bool is_found; /* It is the first match of the search. */
     bool is_answered;
     struct questions questions;
@@ -31,12 +32,13 @@ struct setup_rows {
     struct setup_row *first;
     enum handling handling;
     bool is_suggestion; /* The manager has not yet seen the rows of this kind. */
-    bool has_mistake;   /* A ticked row has an answer that cannot be read. */
+    bool has_mistake; /* A ticked row has an answer that cannot be read, or a fact not yet shown. */
 };
 
 extern const char *const setup_handling_words[HANDLINGS];
 
-/* Returns the rows of the wizard's kind, and then those of further ticked programmes. */
+/* Returns the rows of the wizard's kind, and then those of further ticked programmes. A copy of
+ * another station has a row for each part that the manager reviews. */
 struct setup_rows setup_rows_read(struct wizard *wizard);
 /* Adds rows for the programmes that match the words, and ticks a single match. Returns how many
  * match. */
@@ -46,7 +48,7 @@ bool setup_rows_can_offer(const struct wizard *wizard, const struct programme *p
 /* The caller owns the order's `facts`. */
 struct setup_order setup_rows_make_order(const struct wizard *wizard,
                                          const struct setup_rows *rows);
-/* The id of the home screen on which the station opens, once setup_make_station has made it. */
-const char *setup_rows_find_home(const struct wizard *wizard);
+/* The id of the home screen on which the station opens. It belongs to the content. */
+const char *setup_rows_find_home(const json_t *content);
 
 #endif

@@ -91,6 +91,9 @@ static void put_handling(const struct trial *trial, struct html *html, const str
 static const char *say_promise(const struct trial *trial, struct html *html,
                                const struct setup_row *row)
 {
+    if (trial->wizard->model != NULL) {
+        return row->line;
+    }
     if (row->asks_handling) {
         return html_say_word(html, "setup_handled", setup_handling_words[trial->rows.handling]);
     }
@@ -141,11 +144,12 @@ static void put_row(const struct trial *trial, struct html *html, const struct s
                           : is_outside_hours(trial, html, row) ? html_say(html, MSG_HOURS_SHUT_TAG)
                                                                : NULL;
     html_write(html,
-               "<li><label class=\"check\"><input type=\"checkbox\" value=\"1\" name=\"%s\"%a%a>"
+               "<li><label class=\"check\"><input type=\"checkbox\" value=\"1\" name=\"%s\"%a%a%a>"
                "<span id=\"promise-%s\" data-follows><b>%s</b>%s<small>%s</small></span></label>"
                "<div class=\"setup-facts\" role=\"group\" aria-label=\"%s\">",
                name_tick(html, row), html_flag(row->is_ticked, "checked"),
-               html_flag(row->is_found, "autofocus"), row->key, row->name,
+               html_flag(row->is_fixed, "disabled"), html_flag(row->is_found, "autofocus"),
+               row->key, row->name,
                html_some(html, "<span class=\"tag yellow\">%s</span>", warning),
                promise_words_fit(&station, say_promise(trial, html, row), html->now, html->arena),
                row->name);
@@ -192,7 +196,7 @@ static const char *say_count(const struct trial *trial, struct html *html)
     const char *waiting = NULL;
     size_t n = 0;
     for (const struct setup_row *row = trial->rows.first; row != NULL; row = row->next) {
-        n += row->is_ticked && row->is_answered;
+        n += row->is_ticked && row->is_answered && !row->is_fixed;
         if (row->is_ticked && !row->is_answered) {
             waiting = waiting != NULL ? arena_printf(html->arena, "%s / %s", waiting, row->name)
                                       : row->name;
@@ -228,7 +232,7 @@ static void put_preview(const struct trial *trial, struct html *html)
         .request = {.station = trial->station,
                     .copy = trial->made.content,
                     .kind = CONTENT_MENU,
-                    .id = trial->station != NULL ? setup_rows_find_home(trial->wizard) : "",
+                    .id = trial->station != NULL ? setup_rows_find_home(trial->made.content) : "",
                     .at = html->now - html->now % MINUTE_S},
         .is_incomplete = trial->station == NULL,
         .form = "setup-programmes",
@@ -240,11 +244,17 @@ void step_put_programmes(struct wizard *wizard, struct html *html)
 {
     struct trial trial = {.wizard = wizard, .rows = setup_rows_read(wizard)};
     const char *words = form_take_pasted(wizard->fields, SETUP_FIND, false, html->arena);
-    bool searches =
-        words[0] != '\0' && wizard->turn->request->form == NULL && !trial.rows.is_suggestion;
+    bool searches = wizard->model == NULL && words[0] != '\0' &&
+                    wizard->turn->request->form == NULL && !trial.rows.is_suggestion;
     bool is_unfound = searches && setup_rows_search(wizard, &trial.rows, words) == 0;
     make_station(&trial);
     html_card_begin(html, (struct web_card){0});
+    if (wizard->model != NULL) {
+        /* The form's first button takes the Enter key, which must not start the station. */
+        html_write(html,
+                   "<p class=\"body\">%s</p><button name=\"move\" value=\"find\" hidden></button>",
+                   html_say(html, MSG_SETUP_COPY_REVIEW, text_in(wizard->model->name, html->lang)));
+    }
     html_write(html,
                "<ul class=\"rows setup-rows\"><li class=\"heads\"><span class=\"grow\">%s</span>"
                "<span class=\"setup-facts\">%s</span></li>\n",
@@ -253,7 +263,9 @@ void step_put_programmes(struct wizard *wizard, struct html *html)
         put_row(&trial, html, row);
     }
     html_write(html, "</ul>");
-    put_search(wizard, html, is_unfound ? words : NULL);
+    if (wizard->model == NULL) {
+        put_search(wizard, html, is_unfound ? words : NULL);
+    }
     put_footer(&trial, html);
     html_card_end(html);
     put_preview(&trial, html);

@@ -1,5 +1,6 @@
 /* The wizard's first step: the kind of station, its name, place and phones, and the places nearby.
  */
+#include "core/content/catalogue/catalogue.h"
 #include "hub/web/setup/nearby_fields.h"
 #include "hub/web/setup/rows.h"
 
@@ -10,6 +11,7 @@ static void put_kind(const struct wizard *wizard, struct html *html,
 {
     struct wizard sample = *wizard;
     sample.kind = kind;
+    sample.model = NULL;
     sample.fields = "";
     size_t n = 0, mark = html_mark(html);
     for (const struct setup_row *row = setup_rows_read(&sample).first; row; row = row->next) {
@@ -34,6 +36,26 @@ static void put_kind(const struct wizard *wizard, struct html *html,
                "<img src=\"" COUNTER_ROOT "/pictures/kind-%s-%s.webp\""
                " width=\"324\" height=\"576\" alt=\"\"></label>\n",
                kind->id, html->lang == LANG_ZH ? "zh" : "en");
+}
+
+static void put_models(const struct wizard *wizard, struct html *html)
+{
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    if (catalogue->stations_len == 0) {
+        return;
+    }
+    html_write(
+        html,
+        "<div class=\"card\"><div class=\"body stack close\"><p>%s</p><div class=\"choices\">",
+        html_say(html, MSG_SETUP_COPY_LINE));
+    for (size_t i = 0; i < catalogue->stations_len; i++) {
+        const struct station *one = &catalogue->stations[i];
+        html_choose(html, (struct web_choice){
+                              html_say(html, MSG_SETUP_COPY_OF, text_in(one->name, html->lang)),
+                              SETUP_KIND, arena_printf(html->arena, SETUP_LIKE "%s", one->id),
+                              .is_chosen = one == wizard->model});
+    }
+    html_write(html, "</div></div></div>");
 }
 
 static void put_fields(struct html *html, const struct setup_answers *answers, bool checks)
@@ -65,6 +87,7 @@ void step_put_station(struct wizard *wizard, struct html *html)
         put_kind(wizard, html, &wizard->kinds.all[i]);
     }
     html_write(html, "</div>");
+    put_models(wizard, html);
     html_card_begin(
         html, (struct web_card){html_say(html, MSG_SETUP_DETAILS),
                                 .beside = html_format(html, "<small>%s</small>",

@@ -1,6 +1,9 @@
 #include "hub/web/setup/steps.h"
 
+#include <string.h>
+
 #include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
 #include "hub/form/form.h"
 #include "hub/web/setup/nearby_fields.h"
 #include "service/updates/shipped.h"
@@ -54,11 +57,27 @@ struct markup step_make_buttons(struct html *html, int step)
                        step > 0 ? markup_button(html, back) : MARKUP(""));
 }
 
+/* A copy is suggested the first kind's hours, because its model's hours are that station's own. */
+static void read_kind(struct wizard *wizard, const char *id)
+{
+    const struct turn *turn = wizard->turn;
+    wizard->kind = kinds_find(&wizard->kinds, id);
+    if (str_starts(id, SETUP_LIKE)) {
+        wizard->model =
+            catalogue_find_station(store_catalogue(turn->store), id + strlen(SETUP_LIKE));
+    }
+    if (wizard->model != NULL) {
+        struct station_kind *kind = arena_alloc(turn->arena, sizeof *kind);
+        *kind = (struct station_kind){.id = id, .week = wizard->kinds.all[0].week};
+        wizard->kind = kind;
+    }
+}
+
 static bool read_station(struct wizard *wizard)
 {
     const struct turn *turn = wizard->turn;
     struct web_draft draft = step_draft(turn, STEP_STATION);
-    wizard->kind = kinds_find(&wizard->kinds, draft_field(&draft, SETUP_KIND, turn->arena));
+    read_kind(wizard, draft_field(&draft, SETUP_KIND, turn->arena));
     for (int i = 0; i < SETUP_FIELDS; i++) {
         const char *name = arena_printf(turn->arena, "f.%s", setup_keys[i]);
         wizard->answers.texts[i] = form_take_pasted(draft.fields, name, false, turn->arena);

@@ -13,12 +13,15 @@ enum { STEP_STATION, STEP_HOURS, STEP_PROGRAMMES, SETUP_STEPS, PAGE_PROMISES = S
  * the first step, it names the kind of station for which the form was shown. */
 #define SETUP_SEEN "f.seen"
 #define SETUP_KIND "f.kind"
+/* As the kind, this and a station's id ask for a copy of that station. */
+#define SETUP_LIKE "like."
 
 /* What the manager has answered so far, in the turn's arena. */
 struct wizard {
     struct turn *turn;
     struct station_kinds kinds;
     const struct station_kind *kind; /* NULL until one is chosen */
+    const struct station *model;     /* the station that is copied, or NULL */
     struct setup_answers answers;
     struct nearby nearby;
     struct hours_form hours;

@@ -1,0 +1,228 @@
+/* Copies the model's objects, and points their references at the copies. */
+#include "service/setup/second.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/content/diff/editable.h"
+#include "core/content/load/json_tree.h"
+#include "core/content/load/key_forms.h"
+#include "service/setup/kinds.h"
+
+/* Without one of these keys, a tile or service leads nowhere and a figure counts something else. */
+static const char essential_keys[] = "ref holds ways of share_of";
+
+bool second_lists(const struct second_station *second, const char *table,
+                  const struct section *section, const char *key)
+{
+    const struct node *lists = yaml_get(second->rules, table);
+    return kinds_list_has(yaml_get(lists, "any"), key) ||
+           kinds_list_has(yaml_get(lists, section->key), key);
+}
+
+/* A form for staff only is stored as another kind, but references do not tell the two apart. */
+static const char *name_target(const struct second_station *second, const char *name)
+{
+    const struct section *section = section_of_name(&second->examples->sections, name);
+    return arena_printf(second->examples->arena, "%s%s", content_kind_word(section->kind),
+                        strchr(name, '/'));
+}
+
+/* ---- references ---- */
+
+/* `fates` has the new id of each target by its name, or null if the target is left out. */
+static json_t *find_fate(const json_t *fates, uint64_t kinds, const char *id)
+{
+    json_t *fate = NULL;
+    for (enum content_kind kind = 0; fate == NULL && kind < CONTENT_KIND_COUNT; kind++) {
+        fate = (kinds >> kind & 1U) != 0 ? (json_t *)copy_object(fates, content_kind_word(kind), id)
+                                         : NULL;
+    }
+    return fate;
+}
+
+/* The checker knows which values are references. */
+static void redirect_references(const struct second_station *second, json_t *object,
+                                const struct rule *rule, const json_t *fates)
+{
+    struct arena arena = {0};
+    struct checker checker = examples_make_checker(second->examples);
+    struct spots spots = {.arena = &arena};
+    const struct content_problem root = {.kind = "", .id = "", .item = "", .key = "", .path = ""};
+    json_t *old = json_deep_copy(object); /* The tree points into its texts. */
+    checker.arena = &arena;
+    json_decref(check_object(&checker, json_tree_make(&spots, root, old, rule, 0), rule->shape));
+    for (const struct reference *one = checker.references; one != NULL; one = one->next) {
+        json_t *fate = find_fate(fates, one->kinds, one->id);
+        if (fate != NULL) {
+            question_set_value(object, spots.all[one->at.line - 1].path, json_incref(fate), &arena);
+        }
+    }
+    json_decref(old);
+    free(spots.all);
+    arena_fini(&arena);
+}
+
+/* Removes the references that are null, each with the entry that has it. Returns false if the whole
+ * value must go. */
+static bool prune(json_t *value, const struct rule *rule, bool is_root)
+{
+    size_t len = json_array_size(value);
+    for (size_t i = len; i-- > 0;) {
+        if (!prune(json_array_get(value, i), rule->item, false)) {
+            json_array_remove(value, i);
+        }
+    }
+    for (size_t i = 0; rule->shape != NULL && i < rule->shape->len; i++) {
+        const struct rule *inner = &rule->shape->rules[i];
+        json_t *member = json_object_get(value, inner->key);
+        if (member == NULL || prune(member, inner, false)) {
+            continue;
+        }
+        if (inner->presence == REQUIRED || key_list_has(essential_keys, inner->key) ||
+            (!is_root && json_is_null(member))) {
+            return false;
+        }
+        json_object_del(value, inner->key);
+    }
+    size_t left = json_array_size(value);
+    return !json_is_null(value) && (left == len || (left > 0 && left >= (size_t)rule->min));
+}
+
+/* Takes `fates`. An object that cannot do without a missing one goes too, and so on. */
+static void apply_fates(const struct second_station *second, json_t *content, json_t *fates)
+{
+    while (json_object_size(fates) > 0) {
+        json_t *lost = json_object(), *all = json_copy(content), *old;
+        const char *name;
+        json_object_foreach(all, name, old)
+        {
+            if (!str_equal(json_word(old, "station"), second->id)) {
+                continue;
+            }
+            const struct rule rule = {
+                .type = VALUE_OBJECT,
+                .shape = section_of_name(&second->examples->sections, name)->shape};
+            json_t *object = json_deep_copy(old);
+            redirect_references(second, object, &rule, fates);
+            if (prune(object, &rule, true)) {
+                json_object_set(content, name, object);
+            } else {
+                json_object_del(content, name);
+                json_object_set_new(lost, name_target(second, name), json_null());
+            }
+            json_decref(object);
+        }
+        json_decref(all);
+        json_decref(fates);
+        fates = lost;
+    }
+    json_decref(fates);
+}
+
+void second_leave_out(const struct second_station *second, json_t *content, const json_t *names)
+{
+    json_t *fates = json_object();
+    for (size_t i = 0; i < json_array_size(names); i++) {
+        const char *name = json_string_value(json_array_get(names, i));
+        json_object_del(content, name);
+        json_object_set_new(fates, name_target(second, name), json_null());
+    }
+    apply_fates(second, content, fates);
+}
+
+/* ---- objects ---- */
+
+/* An id keeps its stem if it can, because updates recognise an example by that. */
+static const char *make_id(const struct second_station *second, const char *old, json_t *used)
+{
+    struct arena *arena = second->examples->arena;
+    const char *prefix = arena_printf(arena, "%s-", json_word(second->model_keys, "id"));
+    const char *id = arena_printf(arena, "%s-%s", second->id,
+                                  old + (str_starts(old, prefix) ? strlen(prefix) : 0));
+    const char *user = json_word(used, id);
+    if (strlen(id) > CONTENT_NAME_MAX || (user[0] != '\0' && !str_equal(user, old))) {
+        id = arena_printf(arena, "%s-%016llx", second->id,
+                          (unsigned long long)hash_text(HASH_BEGIN, old));
+    }
+    json_object_set_new(used, id, json_string(old));
+    return id;
+}
+
+static json_t *copy_one(const struct second_station *second, const struct section *section,
+                        const json_t *old, const char *id)
+{
+    json_t *object = json_deep_copy(old);
+    json_object_set_new(object, "id", json_string(id));
+    json_object_set_new(object, "station", json_string(second->id));
+    for (const struct node *path = yaml_first(yaml_get(second->rules, "uncopied"), section->key);
+         path != NULL; path = path->next) {
+        question_set_value(object, path->text, NULL, second->examples->arena);
+    }
+    return object;
+}
+
+/* The errands that an errand replaces are no references, so the checker does not list them. */
+static void redirect_replaced(json_t *objects, const json_t *fates)
+{
+    const char *name;
+    json_t *object;
+    json_object_foreach(objects, name, object)
+    {
+        json_t *ids = json_object_get(json_object_get(object, "card"), "replaces");
+        for (size_t i = 0; i < json_array_size(ids); i++) {
+            json_t *fate = find_fate(fates, KIND(PAGE), json_string_value(json_array_get(ids, i)));
+            if (fate != NULL) {
+                json_array_set(ids, i, fate);
+            }
+        }
+    }
+}
+
+bool second_begin(struct second_station *second, const struct examples *examples, const char *model,
+                  const char *id)
+{
+    struct content_row *rows = NULL;
+    size_t n = store_content(examples->store, model, examples->arena, &rows);
+    *second = (struct second_station){examples, id, examples_read_tree(examples, "updates.yaml"),
+                                      copy_of_rows(rows, n), .objects = json_object()};
+    second->model_keys = copy_object(second->model, "station", model);
+    if (second->rules == NULL || second->model_keys == NULL) {
+        return false;
+    }
+    json_t *fates = json_object(), *used = json_object(), *old;
+    const char *name;
+    json_object_foreach(second->model, name, old)
+    {
+        const struct section *section = section_of_name(&examples->sections, name);
+        if (section == NULL || !str_equal(json_word(old, "station"), model)) {
+            continue;
+        }
+        /* An id with a meaning, such as a message's key, can belong to one station only. */
+        bool stays = kinds_list_has(yaml_get(second->rules, "own"), section->key) ||
+                     editable_has_chosen_id(section->kind);
+        const char *own = stays ? NULL : make_id(second, json_word(old, "id"), used);
+        json_object_set_new(fates, name_target(second, name),
+                            stays ? json_null() : json_string(own));
+        if (!stays) {
+            json_object_set_new(
+                second->objects,
+                arena_printf(examples->arena, "%.*s/%s", (int)strcspn(name, "/"), name, own),
+                copy_one(second, section, old, own));
+        }
+    }
+    json_decref(used);
+    redirect_replaced(second->objects, fates);
+    apply_fates(second, second->objects, fates);
+    return true;
+}
+
+void second_fini(struct second_station *second)
+{
+    json_decref(second->model);
+    json_decref(second->objects);
+    *second = (struct second_station){0};
+}

@@ -1,0 +1,52 @@
+/* Gives a new station the programmes, forms, errands and home screens of an existing station, which
+ * is called its model. updates.yaml says what stays behind (`own`, `uncopied`), and what the
+ * manager reviews (`facts`, `local`). Nothing is stored here, and all texts are in the examples'
+ * arena. */
+#ifndef SERVICE_SETUP_SECOND_H
+#define SERVICE_SETUP_SECOND_H
+
+#include "service/setup/answers.h"
+#include "service/setup/questions.h"
+
+struct second_station {
+    const struct examples *examples;
+    const char *id;
+    const struct node *rules; /* updates.yaml */
+    json_t *model;            /* a copy (core/content/diff/copy.h) of the model's content */
+    const json_t *model_keys; /* the model's station object in that copy */
+    json_t *objects;          /* the new station's own, with their new ids */
+};
+
+/* Returns false if the model does not exist or updates.yaml cannot be read. Call second_fini in
+ * either case. */
+bool second_begin(struct second_station *second, const struct examples *examples, const char *model,
+                  const char *id);
+void second_fini(struct second_station *second);
+/* Removes the objects with these names (KIND/ID) from the content, and all that needs them. */
+void second_leave_out(const struct second_station *second, json_t *content, const json_t *names);
+/* Whether this table of updates.yaml has the key, for the section or under `any`. */
+bool second_lists(const struct second_station *second, const char *table,
+                  const struct section *section, const char *key);
+
+/* ---- second_review.c ---- */
+
+/* One object for the manager to review, or all errands together. */
+struct second_part {
+    const char *key;    /* names it in a form; it does not depend on the new station's id */
+    const char *object; /* KIND/ID */
+    const char *name, *line;
+    bool is_optional;           /* The manager may leave it out. */
+    bool is_suggested;          /* It is not an event on the model's own dates. */
+    struct questions questions; /* Each begins with the model's answer. */
+    struct second_part *next;
+};
+
+/* Lists what the station offers, and each other object that may state a fact of the model. In the
+ * suggested answers, the new station's name, address and phone replace the model's. */
+struct second_part *second_list_parts(const struct second_station *second,
+                                      const struct setup_answers *answers, enum lang lang);
+/* Like questions_fill. An answer about an errand counts for each errand that had the same text. */
+bool second_fill_part(const struct second_station *second, struct second_part *part,
+                      json_t *content);
+
+#endif

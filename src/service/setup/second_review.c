@@ -1,0 +1,382 @@
+/* Turns each value that may be a fact of the model into a question (question.h). */
+#include <string.h>
+
+#include "base/hash.h"
+#include "base/str.h"
+#include "base/utf8.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/content/diff/words.h"
+#include "core/content/facts/stated.h"
+#include "core/content/load/json_tree.h"
+#include "core/content/load/key_forms.h"
+#include "service/setup/kinds.h"
+#include "service/setup/rhythm_codes.h"
+#include "service/setup/second.h"
+#include "service/setup/tree.h"
+
+enum { NAME_LEAST_BYTES = 6, PHONE_LEAST_DIGITS = 7, SHORT_ANSWER_MOST = 6 };
+
+#define ERRANDS_KEY "errands"
+/* Two stations need not both offer an object of these kinds. */
+static const uint64_t optional_kinds = KIND(SERVICE) | KIND(SERIES) | KIND(ROOM) | KIND(QUEUE) |
+                                       KIND(LENDABLE) | KIND(SUPPLY) | KIND(AMENITY) | KIND(GIFT) |
+                                       KIND(TEAM) | KIND(BROADCAST);
+/* These keys of the sections under `own` name the model's places, people and numbers. */
+static const char naming_keys[] = "name area address steward phone night_phone text_phone "
+                                  "steward_phone";
+
+struct fact_search {
+    const struct second_station *second;
+    const struct setup_answers *answers;
+    struct arena *arena;
+    enum lang lang;
+    json_t *shipped; /* has each text of the examples as a key */
+    json_t *names;   /* has each name of the model's places and people as a key */
+    json_t *asked;   /* has the field of each question as a key */
+    /* The object that is being searched, and its questions so far. */
+    struct example *example;
+    const char *key;
+    struct buf *questions;
+};
+
+/* Where a value is in its object. */
+struct fact_place {
+    const char *path;
+    const struct shape *shape;
+    const char *key;
+    bool is_fact, is_local; /* The table of that name lists one of the keys above the value. */
+};
+
+/* ---- which texts are about the model ---- */
+
+static void gather_shipped(json_t *texts, const struct node *node)
+{
+    if (node->kind == NODE_SCALAR) {
+        json_object_set_new_nocheck(texts, node->text, json_true());
+    }
+    for (const struct node *child = node->first; child != NULL; child = child->next) {
+        gather_shipped(texts, child);
+    }
+}
+
+static void gather_names(json_t *names, json_t *value, bool is_name)
+{
+    const char *key;
+    json_t *member;
+    if (is_name && json_string_length(value) >= NAME_LEAST_BYTES) {
+        json_object_set_new(names, json_string_value(value), json_true());
+    }
+    for (size_t i = 0; i < json_array_size(value); i++) {
+        gather_names(names, json_array_get(value, i), false);
+    }
+    json_object_foreach(value, key, member)
+    {
+        gather_names(names, member, is_name || key_list_has(naming_keys, key));
+    }
+}
+
+static void prepare_search(struct fact_search *search)
+{
+    const struct second_station *second = search->second;
+    const char *name;
+    json_t *object;
+    for (const struct example *one = second->examples->all; one != NULL; one = one->next) {
+        gather_shipped(search->shipped, one->node);
+    }
+    json_object_foreach(second->model, name, object)
+    {
+        const struct section *section = section_of_name(&second->examples->sections, name);
+        if (section != NULL && kinds_list_has(yaml_get(second->rules, "own"), section->key) &&
+            section->kind != CONTENT_ORIGIN && section->kind != CONTENT_SEASON) {
+            gather_names(search->names, object, false);
+        }
+    }
+}
+
+static bool names_model(const struct fact_search *search, const char *text)
+{
+    const char *name;
+    json_t *unused;
+    size_t digits = 0;
+    if (json_object_get(search->shipped, text) != NULL) {
+        return false;
+    }
+    for (const char *at = text; *at != '\0' && digits < PHONE_LEAST_DIGITS; at++) {
+        digits = *at >= '0' && *at <= '9' ? digits + 1 : *at == ' ' ? digits : 0;
+    }
+    json_object_foreach(search->names, name, unused)
+    {
+        if (strstr(text, name) != NULL) {
+            return true;
+        }
+    }
+    return digits == PHONE_LEAST_DIGITS;
+}
+
+static const char *suggest_text(const struct fact_search *search, const char *text)
+{
+    for (int field = 0; field < SETUP_FIELDS; field++) {
+        const char *was = json_text(json_object_get(search->second->model_keys, setup_keys[field]),
+                                    LANG_ZH),
+                   *now = search->answers->texts[field];
+        for (const char *at = text;
+             was[0] != '\0' && now[0] != '\0' && (at = stated_find_words(at, was)) != NULL;) {
+            int before = (int)(at - text);
+            text = arena_printf(search->arena, "%.*s%s%s", before, text, now, at + strlen(was));
+            at = text + before + strlen(now);
+        }
+    }
+    return text;
+}
+
+/* ---- questions ---- */
+
+/* The field's name depends on the model's answer, so an answer to an outdated question is unused.
+ */
+static void ask(struct fact_search *search, struct fact_place place, enum question_type type,
+                const json_t *object)
+{
+    const struct rule *rule = rule_find(place.shape, place.key);
+    const char *label = key_words(search->lang, "key", place.shape->word, place.key);
+    label = label != NULL ? label : key_words(search->lang, "key", "any", place.key);
+    struct node *entry = tree_make(search->arena, NODE_MAP);
+    (void)tree_set(search->arena, entry, "key", tree_text(search->arena, place.path));
+    struct question question = {
+        .label = type == QUESTION_HOURS ? text_get(search->lang, MSG_SETUP_COPY_HOURS)
+                 : label != NULL        ? label
+                                        : text_get(search->lang, MSG_PROGRAMMES_OTHER_KEY),
+        .type = type,
+        .is_optional = rule->presence == OPTIONAL && rule->item == NULL && type != QUESTION_HOURS &&
+                       type != QUESTION_RHYTHM,
+        .examples = search->second->examples,
+        .example = search->example,
+        .entry = entry,
+        .lang = search->lang};
+    const char *answer = question_read(&question, object, LANG_ZH);
+    if (answer == NULL) {
+        return;
+    }
+    question.present[LANG_ZH] = arena_strdup(search->arena, answer);
+    question.is_long =
+        utf8_count(answer) > SHORT_ANSWER_MOST && type != QUESTION_HOURS && type != QUESTION_RHYTHM;
+    question.typed = suggest_text(search, question.present[LANG_ZH]);
+    question.name =
+        arena_printf(search->arena, "f.%s.%llx", search->key,
+                     (unsigned long long)hash_text(hash_text(HASH_BEGIN, place.path), answer));
+    if (json_object_get(search->asked, question.name) == NULL) {
+        json_object_set_new(search->asked, question.name, json_true());
+        buf_append(search->questions, &question, sizeof question);
+    }
+}
+
+/* The manager reviews the Chinese, so English that names the model is dropped. */
+static void search_text(struct fact_search *search, struct fact_place place, json_t *object,
+                        json_t *value)
+{
+    const char *text = json_text(value, LANG_ZH);
+    if (names_model(search, json_word(value, "en"))) {
+        json_object_del(value, "en");
+    }
+    if (place.is_fact || names_model(search, text) ||
+        (place.is_local && json_object_get(search->shipped, text) == NULL)) {
+        ask(search, place, strchr(text, '\n') != NULL ? QUESTION_LINES : QUESTION_TEXT, object);
+    }
+}
+
+static void search_value(struct fact_search *search, struct fact_place place,
+                         const struct rule *rule, json_t *object);
+
+static void search_members(struct fact_search *search, struct fact_place outer,
+                           const struct shape *shape, json_t *object)
+{
+    const struct section *section = search->example->section;
+    bool is_root = outer.path[0] == '\0';
+    for (const struct rule *rule = shape->rules; rule < shape->rules + shape->len; rule++) {
+        const struct fact_place place = {
+            json_tree_extend_path(search->arena, outer.path, rule->key), shape, rule->key,
+            outer.is_fact || (is_root && second_lists(search->second, "facts", section, rule->key)),
+            outer.is_local || second_lists(search->second, "local", section, rule->key)};
+        /* The question about the hours also covers their end, and a service's `when`. */
+        bool is_covered = is_root && key_list_has("ends when", rule->key) &&
+                          json_object_get(object, "starts") != NULL &&
+                          (rule->type == VALUE_CLOCK || section->kind == CONTENT_SERVICE);
+        if (!is_covered && !str_equal(rule->key, "loaded")) {
+            search_value(search, place, rule, object);
+        }
+    }
+}
+
+static void search_value(struct fact_search *search, struct fact_place place,
+                         const struct rule *rule, json_t *object)
+{
+    json_t *value = question_find_value(object, place.path, search->arena);
+    if (value == NULL) {
+        return;
+    }
+    if (str_equal(place.path, "repeat")) {
+        ask(search, place, QUESTION_RHYTHM, object);
+        search_members(search, place, rule->shape, object);
+    } else if (str_equal(place.path, "starts")) {
+        ask(search, place, QUESTION_HOURS, object);
+    } else if (str_equal(place.shape->word, "field") && str_equal(place.key, "weekdays")) {
+        ask(search, place, QUESTION_WEEKDAYS, object);
+    } else if (rule->type == VALUE_OBJECT) {
+        search_members(search, place, rule->shape, object);
+    } else if (key_list_has("repeat.day repeat.nth", place.path)) {
+        return;
+    } else if (rule->type == VALUE_TEXT || rule->type == VALUE_BODY || rule->type == VALUE_STRING ||
+               rule->type == VALUE_PHONE) {
+        search_text(search, place, object, value);
+    } else if (place.is_fact) {
+        enum value_type type = rule->item != NULL ? rule->item->type : rule->type;
+        bool has_turns =
+            str_equal(place.path, "capacity") && json_object_get(object, "turn_minutes") != NULL;
+        if (type == VALUE_INT || type == VALUE_DATE || type == VALUE_CLOCK) {
+            ask(search, place, has_turns ? QUESTION_TURNS : QUESTION_VALUE, object);
+        }
+    } else {
+        const char *list = place.path;
+        for (size_t i = 0; i < json_array_size(value); i++) {
+            place.path = arena_printf(search->arena, "%s.%zu", list, i);
+            search_value(search, place, rule->item, object);
+        }
+    }
+}
+
+/* A service without dates has its days and hours only in words, which these questions replace. */
+static void search_object(struct fact_search *search, const char *name, json_t *object)
+{
+    const struct examples *examples = search->second->examples;
+    struct section *section = arena_alloc(search->arena, sizeof *section);
+    *section = *section_of_name(&examples->sections, name);
+    /* A form for staff only is stored as a kind of its own. */
+    section->kind =
+        copy_is_of_kind(name, content_kind_word(CONTENT_JOT)) ? CONTENT_JOT : section->kind;
+    const struct shape *event = section_of_kind(&examples->sections, CONTENT_SERIES)->shape;
+    search->example = arena_alloc(search->arena, sizeof *search->example);
+    *search->example = (struct example){
+        section, .own = arena_strdup(search->arena, json_word(object, "id")), .is_new = true};
+    if (section->kind == CONTENT_SERVICE) {
+        rhythm_unpack(object, search->arena);
+    }
+    if (section->kind == CONTENT_SERVICE && json_object_get(object, "starts") != NULL) {
+        ask(search, (struct fact_place){"repeat", event, .key = "repeat"}, QUESTION_RHYTHM, object);
+        ask(search, (struct fact_place){"starts", event, .key = "starts"}, QUESTION_HOURS, object);
+    }
+    search_members(search, (struct fact_place){.path = ""}, section->shape, object);
+    if (section->kind == CONTENT_SERVICE) {
+        rhythm_pack(object, search->arena);
+    }
+}
+
+/* ---- parts ---- */
+
+/* Empties `found`. */
+static struct second_part *make_part(const struct fact_search *search, struct second_part part,
+                                     struct buf *found)
+{
+    struct second_part *made = arena_alloc(search->arena, sizeof *made);
+    part.questions = (struct questions){.all = arena_alloc(search->arena, found->len + 1),
+                                        .n = found->len / sizeof(struct question),
+                                        .examples = search->second->examples,
+                                        .lang = search->lang};
+    if (found->len > 0) {
+        memcpy(part.questions.all, found->data, found->len);
+    }
+    buf_fini(found);
+    *found = (struct buf){0};
+    *made = part;
+    return made;
+}
+
+static struct second_part describe_part(const struct fact_search *search, const char *name,
+                                        const json_t *object)
+{
+    const struct examples *examples = search->second->examples;
+    const struct wording wording = {examples->features, search->second->objects, search->lang,
+                                    examples->today, search->arena};
+    enum content_kind kind = search->example->section->kind;
+    const char *word = content_kind_word(kind);
+    const json_t *repeat = json_object_get(object, "repeat");
+    day_number last = json_day(json_object_get(repeat != NULL ? repeat : object, "until"));
+    bool has_name = json_object_get(object, "name") != NULL || kind == CONTENT_MENU;
+    return (struct second_part){
+        .key = search->key,
+        .object = arena_strdup(search->arena, name),
+        .name = arena_strdup(search->arena, has_name ? words_with_kind(&wording, word, object)
+                                                     : text_word(search->lang, "file_kind", word)),
+        .line = "",
+        .is_optional = (optional_kinds >> kind & 1U) != 0,
+        .is_suggested =
+            json_object_get(repeat, "dates") == NULL && (last == 0 || last >= examples->today)};
+}
+
+struct second_part *second_list_parts(const struct second_station *second,
+                                      const struct setup_answers *answers, enum lang lang)
+{
+    struct fact_search search = {second,        answers,       second->examples->arena, lang,
+                                 json_object(), json_object(), .asked = json_object()};
+    struct second_part *offers = NULL, *others = NULL, **tails[] = {&others, &offers};
+    struct buf found = {0}, of_errands = {0};
+    const char *name;
+    json_t *object;
+    prepare_search(&search);
+    json_object_foreach(second->objects, name, object)
+    {
+        bool is_errand = json_object_get(object, "card") != NULL;
+        search.questions = is_errand ? &of_errands : &found;
+        search.key = is_errand
+                         ? ERRANDS_KEY
+                         : arena_printf(search.arena, "%.*s.%s", (int)strcspn(name, "/"), name,
+                                        json_word(object, "id") + strlen(second->id) + 1);
+        search_object(&search, name, object);
+        if (found.len > 0 || (optional_kinds >> search.example->section->kind & 1U) != 0) {
+            struct second_part *part =
+                make_part(&search, describe_part(&search, name, object), &found);
+            *tails[part->is_optional] = part;
+            tails[part->is_optional] = &part->next;
+        }
+    }
+    const struct second_part errands = {ERRANDS_KEY, .name = text_get(lang, MSG_ERRANDS_TITLE),
+                                        .line = text_get(lang, MSG_SETUP_COPY_ERRANDS)};
+    *tails[false] = of_errands.len > 0 ? make_part(&search, errands, &of_errands) : NULL;
+    *tails[true] = others;
+    json_decref(search.shipped);
+    json_decref(search.names);
+    json_decref(search.asked);
+    return offers;
+}
+
+/* `answered` is the errand that the question was asked about, with the answer. */
+static void spread_answer(const struct second_station *second, const struct question *question,
+                          const json_t *answered, json_t *content)
+{
+    struct arena *arena = second->examples->arena;
+    const char *path = node_word(question->entry, "key"), *name;
+    json_t *answer = question_find_value(answered, path, arena), *old;
+    json_object_foreach(second->objects, name, old)
+    {
+        if (json_object_get(old, "card") != NULL && json_object_get(content, name) != NULL &&
+            str_equal(json_text(question_find_value(old, path, arena), LANG_ZH),
+                      question->present[LANG_ZH])) {
+            json_t *errand = json_deep_copy(json_object_get(content, name));
+            question_set_value(errand, path, json_incref(answer), arena);
+            json_object_set_new(content, name, errand);
+        }
+    }
+}
+
+bool second_fill_part(const struct second_station *second, struct second_part *part,
+                      json_t *content)
+{
+    if (!questions_fill(&part->questions, content)) {
+        return false;
+    }
+    for (size_t i = 0; part->object == NULL && i < part->questions.n; i++) {
+        const struct question *question = &part->questions.all[i];
+        if (!str_equal(question->typed, question->present[LANG_ZH])) {
+            spread_answer(second, question, questions_find_object(question, content), content);
+        }
+    }
+    return true;
+}

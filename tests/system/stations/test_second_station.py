@@ -1,0 +1,212 @@
+"""A second station starts as a copy of the first. The cases come from the first station's content,
+none of whose places, names and ids may reach the second station unless the manager keeps them."""
+
+import json
+import pathlib
+import re
+
+import yaml
+
+import ending
+import stations
+from errand_lists import Guide, read_words, write_csv
+from members import MemberTest
+from plain_client import Client
+from system.upgrade.users import submit, text
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+RULES = yaml.safe_load((ROOT / "assets/setup/updates.yaml").read_text("utf-8"))
+SECTIONS = {kind.lower(): key for path in (ROOT / "src").rglob("*schema*.c") for key, kind in
+            re.findall(r'\{"(\w+)", CONTENT_(\w+), SECTION_', path.read_text("utf-8"))}
+SECTIONS["jot"] = "requests"
+SECOND = {"name": "南湖二号驿站", "area": "南湖街道", "address": "湖滨路 9 号", "phone": "0751-8999000"}
+MARK = "乙站的"
+
+
+def walk(value, path=()):
+    """Yields each scalar with its path."""
+    if isinstance(value, (dict, list)):
+        for key, inner in value.items() if isinstance(value, dict) else enumerate(value):
+            yield from walk(inner, (*path, key))
+    else:
+        yield path, value
+
+
+class SecondTest(MemberTest):
+    def read_objects(self, station):
+        rows = self.hub.rows("SELECT kind, id, body FROM content")
+        objects = {(row["kind"], row["id"]): json.loads(row["body"]) for row in rows
+                   if row["kind"] in SECTIONS}
+        return {name: one for name, one in objects.items()
+                if one.get("station") == station or name == ("station", station)}
+
+    def step(self, page, **typed):
+        form, = (form for form in page.forms if ("move", "next") in form.buttons)
+        values = {**form.shown, **typed}
+        return self.client.submit(form, {"move": "next", **{
+            name: words for name, words in values.items() if words is not None}})
+
+    def open_review(self, **changes):
+        """Returns the last step, and its answers by their fields."""
+        page = self.step(self.client.get("/counter/setup"), **{
+            "f." + name: words
+            for name, words in {"kind": "like." + self.first, **SECOND, **changes}.items()})
+        page = self.step(page)
+        form, = (form for form in page.forms if ("move", "next") in form.buttons)
+        return page, {name: words for name, words in form.shown.items()
+                      if re.search(r"\.[0-9a-f]{12,}$", name) and not name.startswith("f.take.")}
+
+    def finish(self, page, **typed):
+        page = self.step(page, **typed)
+        found = re.search(r"/admin/enrol\?station=(\w+)", text(page))
+        self.assertTrue(found, (re.findall('class="error"[^>]*>([^<]*)', text(page)),
+                                read_words(page)[:400]))
+        return found[1]
+
+    def begin(self, answers):
+        self.own = stations.start(self.stage, answers)
+        self.hub, self.client, self.first = self.own.hub, self.own.client, self.own.id
+
+    def check_copy(self):
+        before = self.read_objects(self.first)
+        shared = self.read_objects("")
+        page, answers = self.open_review()
+        names = {words for (kind, _), one in before.items()
+                 if SECTIONS[kind] in RULES["own"] and kind not in ("origin", "season")
+                 for path, words in walk(one) if len(str(words).encode()) > 5 and
+                 {"name", "area", "address", "phone", "night_phone", "steward_phone"} & set(path)}
+        # She rewrites each place, and each text that names something of the first station.
+        places = {words for one in before.values() for path, words in walk(one)
+                  if "where" in path and "en" not in path and "stock" not in path and
+                  ("card" not in path or "loaded" in one["card"])}
+        typed = {name: "0751-8999001" if re.fullmatch(r"[\d-]{7,}", words) else MARK
+                 for name, words in answers.items() if "ticked" != words and
+                 (words in places or any(one in words for one in names))}
+        form, = (form for form in page.forms if ("move", "next") in form.buttons)
+        ticks = {name: "1" for name in form.fields if name.startswith("f.take.")}
+        second = self.finish(page, **typed, **ticks)
+        after = self.read_objects(second)
+        self.assertEqual((self.read_objects(self.first), self.read_objects("")), (before, shared))
+
+        def count(objects):
+            kinds = [kind for kind, _ in objects if SECTIONS[kind] not in RULES["own"]]
+            return {kind: kinds.count(kind) for kind in kinds}
+        self.assertEqual(count(after), count(before))
+        self.assertEqual([kind for kind, _ in after if SECTIONS[kind] in RULES["own"]], ["station"])
+        station = after["station", second]
+        self.assertEqual(station.get("declines"), before["station", self.first].get("declines"))
+        self.assertFalse({"night_phone", "lacks", "nearest", "platform"} & station.keys())
+        shipped = "".join(one.read_text("utf-8") for one in (ROOT / "assets/setup").glob("*.yaml"))
+        examples = shipped + "".join(one.read_text("utf-8")
+                                     for one in (ROOT / "kiosk-config").rglob("*.yaml"))
+        ids = {id_ for _, id_ in before if id_.startswith(self.first) or id_.startswith("errand-")}
+        faults = []
+        for name, one in after.items():
+            for path, words in walk(one):
+                # The example's English names, such as Water, are also everyday words.
+                general = examples if self.first != "demo" or "en" in path else shipped
+                if isinstance(words, str) and words not in general and (
+                        words.split(".")[0] in ids or any(old in words for old in names) or
+                        ("where" in path and words in places)):
+                    faults.append((name, path, words))
+        self.assertEqual(faults, [])
+        for (kind, id_), one in after.items():
+            for key in RULES["uncopied"].get(SECTIONS[kind], ()):
+                self.assertFalse([path for path, _ in walk(one)
+                                  if ".".join(map(str, path + ("",))).startswith(key + ".")], id_)
+        return second, before, after
+
+
+class Kinds(SecondTest):
+    def check_kind(self, answers):
+        self.begin(answers)
+        guide = Guide(self.hub, self.client, self.first)
+        guide.load(write_csv([("事项", "材料", "地点", "电话"), ("高龄津贴", "身份证", "甲楼一窗", "5550101"),
+                              ("甲登记", f"到{answers.station['name']}领表", "甲楼一窗", "5550102")]))
+        second, before, after = self.check_copy()
+        loaded = {one["name"] if isinstance(one["name"], str) else one["name"]["zh"]: one["card"]
+                  for one in after.values() if "loaded" in one.get("card", {})}
+        self.assertEqual({name: (card["where"], card["bring"]) for name, card in loaded.items()},
+                         {"高龄津贴": (MARK, "身份证"), "甲登记": (MARK, f"到{SECOND['name']}领表")})
+        listed = [re.findall(r"read=page\.[\w-]+", text(Guide(self.hub, self.client, one).open()))
+                  for one in (self.first, second)]
+        self.assertEqual(len(listed[0]), len(listed[1]))
+        updates = [read_words(self.client.get(f"/counter/updates?station={one}")).split()
+                   for one in (self.first, second)]
+        self.assertEqual(len(updates[0]), len(updates[1]), updates[1])
+        homes = []
+        for self.own.id in self.first, second:
+            homes.append(self.own.start_kiosk().settled())
+        self.assertEqual(homes[1].ids("menu."), homes[0].ids("menu."))
+        self.assertIn(SECOND["name"], homes[1].text())
+
+    def test_a_centre(self):
+        self.check_kind(stations.CENTRE)
+
+    def test_a_rest_stop(self):
+        self.check_kind(stations.REST_STOP)
+
+    def test_a_point(self):
+        self.check_kind(stations.POINT)
+
+
+class Review(SecondTest):
+    def setUp(self):
+        super().setUp()
+        self.begin(stations.CENTRE)
+
+    def test_her_answers_and_ticks_count(self):
+        page, answers = self.open_review()
+
+        def field(part, words):
+            return next(name for name in answers if part in name and answers[name] == words)
+        hours = field("micro-class", "15:00–16:00")
+        page = self.step(page, **{hours: "下午"})
+        self.assertIn('class="error"', text(page))
+        second = self.finish(page, **{hours: "9:00-10:00", field("micro-class", "fri"): "mon",
+                                      "f.take.service.law-advice": None})
+        after = self.read_objects(second)
+        event = after["series", second + "-micro-class"]
+        self.assertEqual((event["repeat"]["weekdays"], event["starts"]), (["mon"], "09:00"))
+        self.assertNotIn("law-advice", json.dumps(list(after.values())))
+
+    def test_a_fact_that_has_changed_since_the_review_is_shown_first(self):
+        page, _ = self.open_review()
+        Guide(self.hub, self.client, self.first).load(write_csv([("事项", "地点"), ("甲登记", "甲楼")]))
+        page = self.step(page)
+        self.assertIn('value="甲楼"', text(page))
+        self.finish(page)
+
+    def test_other_stations_are_offered_only_what_they_can_get(self):
+        stations.answer_wizard(self.client, stations.POINT)
+        objects = self.read_objects(self.first)
+        offered = {}
+        for kind in sorted({kind for kind, _ in objects} - {"origin", "menu", "station"}):
+            id_ = next(one for of, one in objects if of == kind)
+            page = self.client.get(f"/counter/content/{kind}/edit/{id_}?station={self.first}")
+            if any("f.name" in form.fields for form in page.forms):
+                review = submit(self.client, page, 'id="editor"', {"do": "publish", "f.name": "新名"})
+                self.assertIn("发到哪里", read_words(review), kind)
+                offered[kind] = any("/where" in link for link in review.links)
+        self.assertGreater(len(offered), 6)
+        self.assertEqual([kind for kind in offered if offered[kind]], [])
+
+
+class Example(SecondTest):
+    def test_every_kind_of_content(self):
+        """The example station has objects of nearly all kinds."""
+        self.hub = self.stage.start_hub(counter=True)
+        self.first, self.client = "demo", Client(self.hub.port)
+        self.client.sign_in(self.hub.ctl("setup", "--name", "刘阿姨", "--address", self.hub.url))
+        _, before, _ = self.check_copy()
+        self.assertGreater(len({kind for kind, _ in before}), 30)
+        # Whatever led to an offer goes with it, or the station would be refused.
+        page, _ = self.open_review(name="三号驿站")
+        form, = (form for form in page.forms if ("move", "next") in form.buttons)
+        third = self.finish(page, **{name: None for name in form.fields if ".take." in name})
+        self.assertFalse({"service", "series", "room", "lendable", "amenity"} &
+                         {kind for kind, _ in self.read_objects(third)})
+
+
+if __name__ == "__main__":
+    ending.main()
