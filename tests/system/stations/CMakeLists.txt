@@ -52,7 +52,7 @@ yizhan_long_tests(stations_first_week)
 yizhan_test_seconds(30 stations_first_week)
 
 foreach(name attendance card claims cries desk_day essentials event_list events january menus nearby news notices one_answer
-    one_form phones own_details own_words searches true_words two_stations)
+    one_form phones own_details own_words searches second_station true_words two_stations)
   add_test(NAME stations_${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
@@ -63,6 +63,9 @@ endforeach()
 
 yizhan_test_seconds(40 stations_own_words)
 yizhan_test_seconds(25 stations_claims)
+yizhan_test_seconds(30 stations_second_station)
+yizhan_sample(stations_second_station a_centre her_answers_and_ticks_count every_kind_of_content
+  other_stations_are_offered_only_what_they_can_get)
 yizhan_sample(stations_claims the_centre the_rest_stop)
 yizhan_sample(stations_two_stations the_newer_station_has_the_first_id)
 yizhan_sample(stations_first_week the_point_says_when_staff_are_there
