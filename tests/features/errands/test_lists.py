@@ -275,9 +275,9 @@ class Changes(GuideTest):
         self.assertIn("2027年1月12日", self.read_at_desk(errand))
 
     def test_her_row_replaces_an_unconfirmed_errand(self):
-        same, similar = (self.add_by_hand(name, bring="旧证") for name in ("甲补贴", "乙证件申领、换领"))
+        same, similar = (self.add_by_hand(name, bring="旧证") for name in ("甲补贴", "乙证件申领、年检"))
         preview = self.guide.preview(write_csv([("事项", "地点"), ("申请甲补贴", "一楼"), ("乙证件", "二楼")]))
-        self.assertIn("没核对过的“乙证件申领、换领”", read_words(preview))
+        self.assertIn("没核对过的“乙证件申领、年检”", read_words(preview))
         form, = (form for form in preview.forms if form.has_file)
         done = self.guide.confirm(preview, **{name: "1" for name in form.fields if "same" in name})
         self.assertNotRegex(text(done), f"{same}|{similar}")
@@ -287,7 +287,7 @@ class Changes(GuideTest):
     def test_loading_again_asks_about_an_errand_that_is_still_listed_twice(self):
         table = write_csv([("事项", "地点"), ("乙证件", "二楼")])
         self.guide.load(table)
-        similar = self.add_by_hand("乙证件申领、换领")
+        similar = self.add_by_hand("乙证件申领、年检")
         preview = self.guide.preview(table)
         form, = (form for form in preview.forms if form.has_file)
         done = self.guide.confirm(preview, **{name: "0" for name in form.fields if "same." in name})

@@ -73,7 +73,8 @@ class SecondTest(MemberTest):
         page, answers = self.open_review()
         names = {words for (kind, _), one in before.items()
                  if SECTIONS[kind] in RULES["own"] and kind not in ("origin", "season")
-                 for path, words in walk(one) if len(str(words).encode()) > 5 and
+                 for path, words in walk(one)
+                 if re.fullmatch(r"(?![ -~]{,5}$).{3,}", str(words)) and
                  {"name", "area", "address", "phone", "night_phone", "steward_phone"} & set(path)}
         # She rewrites each place, and each text that names something of the first station.
         places = {words for one in before.values() for path, words in walk(one)
@@ -195,7 +196,7 @@ class Review(SecondTest):
 class Example(SecondTest):
     def test_every_kind_of_content(self):
         """The example station has objects of nearly all kinds."""
-        self.hub = self.stage.start_hub(counter=True)
+        self.hub = self.stage.start_hub(counter=True, content=str(ROOT / "kiosk-config"))
         self.first, self.client = "demo", Client(self.hub.port)
         self.client.sign_in(self.hub.ctl("setup", "--name", "刘阿姨", "--address", self.hub.url))
         _, before, _ = self.check_copy()
