@@ -1,6 +1,7 @@
 """A second station starts as a copy of the first. The cases come from the first station's content,
 none of whose places, names and ids may reach the second station unless the manager keeps them."""
 
+import html
 import json
 import pathlib
 import re
@@ -40,9 +41,15 @@ class SecondTest(MemberTest):
         return {name: one for name, one in objects.items()
                 if one.get("station") == station or name == ("station", station)}
 
+    @staticmethod
+    def read_form(page):
+        form, = (form for form in page.forms if ("move", "next") in form.buttons)
+        areas = re.findall(r'<textarea[^>]* name="([^"]*)"[^>]*>\n?([^<]*)', text(page))
+        return {**form.shown, **{name: html.unescape(words) for name, words in areas}}
+
     def step(self, page, **typed):
         form, = (form for form in page.forms if ("move", "next") in form.buttons)
-        values = {**form.shown, **typed}
+        values = {**self.read_form(page), **typed}
         return self.client.submit(form, {"move": "next", **{
             name: words for name, words in values.items() if words is not None}})
 
@@ -52,9 +59,8 @@ class SecondTest(MemberTest):
             "f." + name: words
             for name, words in {"kind": "like." + self.first, **SECOND, **changes}.items()})
         page = self.step(page)
-        form, = (form for form in page.forms if ("move", "next") in form.buttons)
-        return page, {name: words for name, words in form.shown.items()
-                      if re.search(r"\.[0-9a-f]{12,}$", name) and not name.startswith("f.take.")}
+        return page, {name: words for name, words in self.read_form(page).items()
+                      if re.fullmatch(r"f\.(?!take|shown).*\.[0-9a-f]{12,}", name)}
 
     def finish(self, page, **typed):
         page = self.step(page, **typed)
@@ -90,9 +96,13 @@ class SecondTest(MemberTest):
         self.assertEqual((self.read_objects(self.first), self.read_objects("")), (before, shared))
 
         def count(objects):
-            kinds = [kind for kind, _ in objects if SECTIONS[kind] not in RULES["own"]]
+            kinds = [kind for (kind, _), one in objects.items()
+                     if SECTIONS[kind] not in RULES["own"] and "replaces" not in one]
             return {kind: kinds.count(kind) for kind in kinds}
         self.assertEqual(count(after), count(before))
+        # Without a night phone, she gets her own version of each form that promises plain hours.
+        self.assertLessEqual({one.get("replaces") for one in before.values()},
+                             {one.get("replaces") for one in after.values()})
         self.assertEqual([kind for kind, _ in after if SECTIONS[kind] in RULES["own"]], ["station"])
         station = after["station", second]
         self.assertEqual(station.get("declines"), before["station", self.first].get("declines"))
@@ -162,7 +172,7 @@ class Review(SecondTest):
         def field(part, words):
             return next(name for name in answers if part in name and answers[name] == words)
         hours = field("micro-class", "15:00–16:00")
-        page = self.step(page, **{hours: "下午"})
+        page = self.step(page, **{hours: ""})
         self.assertIn('class="error"', text(page))
         second = self.finish(page, **{hours: "9:00-10:00", field("micro-class", "fri"): "mon",
                                       "f.take.service.law-advice": None})

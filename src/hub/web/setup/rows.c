@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/hash.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/copy.h"
@@ -156,15 +157,24 @@ static void add_part(const struct wizard *wizard, struct setup_rows *rows,
                               .is_answered = true, .questions = part->questions};
     row->is_ticked = row->is_fixed ||
                      (rows->is_suggestion ? part->is_suggested : is_ticked(wizard, rows, row->key));
+    uint64_t hash = HASH_BEGIN;
+    for (size_t i = 0; i < row->questions.n; i++) {
+        hash = hash_text(hash, row->questions.all[i].name);
+    }
+    row->digest = arena_printf(wizard->turn->arena, "%llx", (unsigned long long)hash);
     if (rows->is_suggestion) {
         return;
     }
-    (void)question_fields_read(wizard->fields, &row->questions);
-    /* The model may have changed since the form was shown. */
-    for (size_t i = 0; row->is_ticked && i < row->questions.n; i++) {
-        rows->has_mistake |=
-            form_find(wizard->fields, row->questions.all[i].name, &(size_t){0}) == NULL;
+    /* The model may have changed since the form was shown. If not, a missing field is an emptied
+     * one, because a draft leaves those out. */
+    bool was_shown =
+        str_equal(read_field(wizard, arena_printf(wizard->turn->arena, SETUP_SHOWN "%s", row->key)),
+                  row->digest);
+    for (size_t i = 0; was_shown && i < row->questions.n; i++) {
+        row->questions.all[i].typed = "";
     }
+    (void)question_fields_read(wizard->fields, &row->questions);
+    rows->has_mistake |= row->is_ticked && !was_shown;
     json_t *trial = json_copy(second->objects);
     rows->has_mistake |= row->is_ticked && !questions_fill(&row->questions, trial);
     json_decref(trial);

@@ -10,6 +10,8 @@
 #define SETUP_TAKE "f.take."
 #define SETUP_HANDLING "f.handling"
 #define SETUP_FIND "f.find"
+/* The key of a copied part follows. */
+#define SETUP_SHOWN "f.shown."
 
 struct setup_row {
     const char *key, *name, *line, *icon;
@@ -18,6 +20,7 @@ struct setup_row {
     bool is_found; /* It is the first match of the search. */
     bool is_answered;
     struct questions questions;
+    const char *digest; /* of a copied part's questions, which its form sends back; else NULL */
     struct setup_row *members; /* of a bundle, else NULL */
     bool asks_handling;
     /* Only an essential has this field, which is asked while its row is not ticked. */

@@ -153,6 +153,9 @@ static void put_row(const struct trial *trial, struct html *html, const struct s
                html_some(html, "<span class=\"tag yellow\">%s</span>", warning),
                promise_words_fit(&station, say_promise(trial, html, row), html->now, html->arena),
                row->name);
+    if (row->digest != NULL) {
+        html_hidden(html, arena_printf(html->arena, SETUP_SHOWN "%s", row->key), row->digest);
+    }
     if (row->asks_handling) {
         put_handling(trial, html, row);
     } else if (row->members != NULL) {
