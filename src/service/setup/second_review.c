@@ -98,9 +98,6 @@ static bool names_model(const struct fact_search *search, const char *text)
     const char *name;
     json_t *unused;
     size_t digits = 0;
-    if (json_object_get(search->shipped, text) != NULL) {
-        return false;
-    }
     for (const char *at = text; *at != '\0' && digits < PHONE_LEAST_DIGITS; at++) {
         digits = *at >= '0' && *at <= '9' ? digits + 1 : *at == ' ' ? digits : 0;
     }
@@ -110,7 +107,7 @@ static bool names_model(const struct fact_search *search, const char *text)
             return true;
         }
     }
-    return digits == PHONE_LEAST_DIGITS;
+    return digits == PHONE_LEAST_DIGITS && json_object_get(search->shipped, text) == NULL;
 }
 
 static const char *suggest_text(const struct fact_search *search, const char *text)
@@ -174,11 +171,12 @@ static void search_text(struct fact_search *search, struct fact_place place, jso
                         json_t *value)
 {
     const char *text = json_text(value, LANG_ZH);
-    if (names_model(search, json_word(value, "en"))) {
+    bool is_named = names_model(search, text),
+         is_shipped = json_object_get(search->shipped, text) != NULL;
+    if ((is_named || !is_shipped) && names_model(search, json_word(value, "en"))) {
         json_object_del(value, "en");
     }
-    if (place.is_fact || names_model(search, text) ||
-        (place.is_local && json_object_get(search->shipped, text) == NULL)) {
+    if (place.is_fact || is_named || (place.is_local && !is_shipped)) {
         ask(search, place, strchr(text, '\n') != NULL ? QUESTION_LINES : QUESTION_TEXT, object);
     }
 }

@@ -34,6 +34,8 @@ def walk(value, path=()):
 
 
 class SecondTest(MemberTest):
+    maxDiff = None
+
     def read_objects(self, station):
         rows = self.hub.rows("SELECT kind, id, body FROM content")
         objects = {(row["kind"], row["id"]): json.loads(row["body"]) for row in rows
@@ -86,8 +88,9 @@ class SecondTest(MemberTest):
         places = {words for one in before.values() for path, words in walk(one)
                   if "where" in path and "en" not in path and "stock" not in path and
                   ("card" not in path or "loaded" in one["card"])}
-        typed = {name: "0751-8999001" if re.fullmatch(r"[\d-]{7,}", words) else MARK
-                 for name, words in answers.items() if "ticked" != words and
+        typed = {name: "0751-8999001" if re.fullmatch(r"[\d-]{7,}", words) else
+                 MARK if words in places else f"{MARK}{place}"
+                 for place, (name, words) in enumerate(answers.items()) if "ticked" != words and
                  (words in places or any(one in words for one in names))}
         form, = (form for form in page.forms if ("move", "next") in form.buttons)
         ticks = {name: "1" for name in form.fields if name.startswith("f.take.")}
@@ -119,7 +122,7 @@ class SecondTest(MemberTest):
                 if isinstance(words, str) and words not in general and (
                         words.split(".")[0] in ids or any(old in words for old in names) or
                         ("where" in path and words in places)):
-                    faults.append((name, path, words))
+                    faults.append((name[1], path, words, [old for old in names if old in words]))
         self.assertEqual(faults, [])
         for (kind, id_), one in after.items():
             for key in RULES["uncopied"].get(SECTIONS[kind], ()):
