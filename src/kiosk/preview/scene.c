@@ -14,6 +14,7 @@
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/forms/form.h"
 #include "kiosk/screens/screens.h"
+#include "lib/db/db.h"
 #include "service/registry/features.h"
 
 enum { PICTURE_BYTES_MAX = 16 << 20, SEASON_HOUR = 10 };
@@ -127,6 +128,12 @@ static enum status fill_store(struct scene *scene)
         json_t *object = json_array_get(json_array_get(input->content, i), 2);
         if (str_equal(kind, content_kind_word(CONTENT_PICTURE))) {
             status = take_picture(scene, id, json_word(object, "bytes"));
+        } else if (str_equal(kind, content_kind_word(CONTENT_PLAN))) {
+            /* A merged plan would wait for its picture, which the hub does not send here. */
+            char *body = json_dumps(object, JSON_COMPACT);
+            db_run(store_db(scene->store), "INSERT INTO content(kind, id, body) VALUES(?1, ?2, ?3)",
+                   "sss", kind, id, body);
+            free(body);
         } else {
             json_array_append_new(rows, json_pack("{s:s, s:s++, s:O}", "t", "content", "k", kind,
                                                   "/", id, "b", object));
