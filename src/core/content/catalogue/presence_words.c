@@ -55,13 +55,28 @@ static const char *say_own(struct text text, enum lang lang, struct arena *arena
                : text_in(text, lang);
 }
 
+/* Closures of release 0.8 have their number in the sentence, and the night phone must not rival it.
+ */
+static bool has_phone_number(const char *text)
+{
+    enum { DIGITS_LEAST = 7 };
+    int digits = 0;
+    for (; *text != '\0' && digits < DIGITS_LEAST; text++) {
+        digits = *text >= '0' && *text <= '9'  ? digits + 1
+                 : strchr("- ", *text) != NULL ? digits
+                                               : 0;
+    }
+    return digits == DIGITS_LEAST;
+}
+
 const char *presence_say_closure(const struct catalogue *catalogue, const struct notice *notice,
                                  enum lang lang, struct arena *arena)
 {
     const struct station *station = catalogue_find_station(catalogue, notice->station);
     const char *own = say_own(notice->body, lang, arena), *line = "";
-    const char *phone =
-        notice->phone[0] != '\0' || station == NULL ? notice->phone : station->night_phone;
+    const char *phone = notice->phone[0] != '\0' || station == NULL || has_phone_number(own)
+                            ? notice->phone
+                            : station->night_phone;
     const char *const sentences[] = {
         station != NULL ? presence_say_return(catalogue, station, notice->closure, lang, arena)
                         : NULL,
