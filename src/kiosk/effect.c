@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
+#include "base/wipe.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/app/update.h"
 #include "kiosk/paper.h"
@@ -245,6 +246,15 @@ static void note_touch(struct shell *shell, int64_t at_ms)
     }
 }
 
+static void count_use(struct shell *shell, const struct event *event)
+{
+    struct use_entry entry;
+    if (shell->worker != NULL && use_counter_follow(&shell->use, &shell->app, event, &entry)) {
+        worker_record_use(shell->worker, &entry);
+        wipe_memory(&entry, sizeof entry);
+    }
+}
+
 void shell_update(struct shell *shell, struct event *event)
 {
     event->now = shell_now(shell);
@@ -259,6 +269,7 @@ void shell_update(struct shell *shell, struct event *event)
         shell_show(shell);
     }
     app_finish_update(&shell->app, event, &shell->effects);
+    count_use(shell, event);
     recogniser_want(shell->recogniser, listen_find_awaited(&shell->app));
     /* Its button may move others, so not while a finger is down. */
     if (event->kind == EVENT_TOUCH_UP && !shell->app.setup.can_record &&

@@ -303,6 +303,9 @@ int shell_run(const struct kiosk_options *options)
     int exit_status = EXIT_FAILURE;
     if (status == OK) {
         exit_status = loop(shell);
+        struct use_entry last;
+        use_counter_end(&shell->use, &last);
+        worker_record_use(shell->worker, &last);
     } else {
         fprintf(stderr, "yizhan-kiosk: %s\n", why);
         /* The start may have failed on damage, which the next one deals with. */

@@ -9,6 +9,7 @@
 #include <SDL.h>
 
 #include "kiosk/app/app.h"
+#include "kiosk/app/use_counter.h"
 #include "kiosk/audio/jack.h"
 #include "kiosk/audio/microphone.h"
 #include "kiosk/audio/speak_thread.h"
@@ -82,6 +83,7 @@ struct shell {
     bool has_foreseen; /* for the finger that is down */
     struct effects effects;
     struct worker *worker;
+    struct use_counter use;
     struct link *link;    /* NULL: alone */
     instant crashed_at;   /* see struct vitals */
     struct vitals vitals; /* as it was told last */

@@ -21,7 +21,7 @@
 #define LOG_MODULE "worker"
 #include "base/log.h"
 
-enum { QUEUE_MAX = 5, SLIPS_MAX = 16 };
+enum { QUEUE_MAX = 5, SLIPS_MAX = 16, USES_MAX = 8 };
 /* What is due goes by the wall clock, which may be set meanwhile: it is looked at again within a
  * minute. */
 enum { DUE_SLEEP_MAX_MS = 60 * 1000 };
@@ -60,6 +60,8 @@ struct worker {
     int64_t try_at_ms;  /* not before; 0: it was not looked at yet */
     struct settled_slip slips[SLIPS_MAX];
     int slips_n;
+    struct use_entry uses[USES_MAX];
+    int uses_n;
     char *draft; /* NULL: none */
     int64_t draft_id;
     int64_t shown;    /* a revision; 0: nothing new */
@@ -230,6 +232,35 @@ static void settle_slips(struct worker *self)
     thread_unlock(&self->thread);
 }
 
+static bool take_use(struct worker *self, struct use_entry *entry)
+{
+    thread_lock(&self->thread);
+    bool has_one = self->uses_n > 0;
+    if (has_one) {
+        *entry = self->uses[0];
+        self->uses_n--;
+        memmove(self->uses, self->uses + 1, (size_t)self->uses_n * sizeof *entry);
+        wipe_memory(&self->uses[self->uses_n], sizeof *entry);
+    }
+    thread_unlock(&self->thread);
+    return has_one;
+}
+
+static void record_uses(struct worker *self)
+{
+    struct use_entry entry;
+    while (take_use(self, &entry)) {
+        bool has_ops = false;
+        enum status status = use_record(self->maker.store, &entry, &has_ops);
+        wipe_memory(&entry, sizeof entry);
+        if (status != OK) {
+            LOG_WARN("cannot save the daily totals: %s", status_text(status));
+        } else if (has_ops) {
+            self->calls.changed(self->calls.ctx);
+        }
+    }
+}
+
 /* Before any intent: a draft that came after its publication would be one again. */
 static void follow_studio(struct worker *self)
 {
@@ -315,7 +346,8 @@ static void *run(void *arg)
         keys_wipe(&try, sizeof try);
         thread_lock(&self->thread);
         bool has_work = take(self, intent, &phone, &desk);
-        bool has_chores = self->slips_n > 0 || self->draft != NULL || self->shown != 0;
+        bool has_chores =
+            self->slips_n > 0 || self->uses_n > 0 || self->draft != NULL || self->shown != 0;
         if (!has_work && !has_chores && !self->thread.is_stopping && !has_new_try(self)) {
             sleep_for(self, due_ms);
         }
@@ -328,6 +360,7 @@ static void *run(void *arg)
         settle_slips(self);
         follow_studio(self);
         if (is_over && !has_work) {
+            record_uses(self);
             break;
         }
         if (intent->id != 0) {
@@ -338,6 +371,7 @@ static void *run(void *arg)
             answer_desk(self, &desk);
         }
         forget(intent);
+        record_uses(self);
         due_ms = run_due(self);
     }
     free(intent);
@@ -412,6 +446,18 @@ void worker_note_shown(struct worker *self, int64_t revision)
 {
     thread_lock(&self->thread);
     self->shown = revision;
+    thread_wake(&self->thread);
+    thread_unlock(&self->thread);
+}
+
+void worker_record_use(struct worker *self, const struct use_entry *entry)
+{
+    thread_lock(&self->thread);
+    if (self->uses_n < USES_MAX) {
+        self->uses[self->uses_n++] = *entry;
+    } else {
+        LOG_WARN("a visit is missing from the daily totals, because the disk is too slow");
+    }
     thread_wake(&self->thread);
     thread_unlock(&self->thread);
 }

@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 #include "base/status.h"
+#include "features/kiosk_use/use.h"
 #include "features/order_slips/desk_slip.h"
 #include "kiosk/app/staff.h"
 #include "service/intent/intent.h"
@@ -45,6 +46,8 @@ void worker_sign_in(struct worker *worker, const struct sign_in *try);
 void worker_keep_draft(struct worker *worker, int64_t ask_id, const char *draft);
 /* Visitors see this revision from now on: a publication may wait to hear that. */
 void worker_note_shown(struct worker *worker, int64_t revision);
+/* Copies the entry, and adds it to the daily totals. */
+void worker_record_use(struct worker *worker, const struct use_entry *entry);
 /* Notes what became of an order slip; at: as desk_slip_settle has it. */
 void worker_settle_slip(struct worker *worker, const struct desk_slip *slip, instant at);
 /* Whether one of them is not noted yet. */

@@ -53,7 +53,7 @@ yizhan_test(test_card SOURCES test_card.c LINKS screens_world store_fixture PkgC
 yizhan_test(test_worker SOURCES test_worker.c LINKS screens_world)
 yizhan_test(test_night SOURCES test_night.c LINKS screens_world)
 yizhan_test(test_finder SOURCES test_finder.c LINKS screens_world)
-yizhan_test(test_missed SOURCES test_missed.c LINKS screens_world store_fixture)
+yizhan_test(test_use_counter SOURCES test_use_counter.c LINKS screens_world store_fixture)
 yizhan_test(test_answer_limits SOURCES test_answer_limits.c LINKS screens_world)
 yizhan_test(test_new_content SOURCES test_new_content.c LINKS screens_world)
 yizhan_test(test_hours SOURCES test_hours.c LINKS screens_world)
@@ -83,7 +83,7 @@ yizhan_test_seconds(5 test_home)
 yizhan_long_programs(list_results score_crisis score_pinyin score_search)
 add_dependencies(optimised-for-tests list_results)
 yizhan_long_tests(crisis_heard crisis_queries search_heard search_queries)
-yizhan_long_tests(pinyin_phrases test_crisis test_discreet test_finder test_home test_missed test_receipts
+yizhan_long_tests(pinyin_phrases test_crisis test_discreet test_finder test_home test_use_counter test_receipts
   test_search_demo test_site_map test_typing test_writing)
 yizhan_long_tests(test_panels test_card test_answer_limits test_forms test_new_content test_wide
   test_listing test_own_bookings test_lookup test_promise test_places test_network test_access

@@ -37,7 +37,10 @@ static void test_every_crisis_has_a_number_for_the_night(void)
 
 static void test_nothing_is_stored_or_sent(struct world *world)
 {
+    static const char counts[] =
+        "SELECT count(*) FROM use_open WHERE what NOT IN('report', 'seconds')";
     int64_t ops = count(world, "SELECT count(*) FROM op");
+    world->records_use = true;
     search(world, "buxianghuole");
     CHECK_INT(world->app.visit.finder.crisis, CRISIS_SELF_HARM);
     CHECK_INT(world->app.visit.finder.state, FINDER_NOTHING);
@@ -58,8 +61,14 @@ static void test_nothing_is_stored_or_sent(struct world *world)
     CHECK(world_tap(world, "#nav.home"));
     search(world, "qqvv");
     CHECK(world_end(world));
-    CHECK_INT(count(world, "SELECT count(*) FROM op"), ops + 1);
-    CHECK_INT(count(world, "SELECT count(*) FROM missed_words"), 1);
+    CHECK_INT(count(world, "SELECT count(*) FROM op"), ops);
+    CHECK_INT(count(world, counts), 0);
+
+    /* Only a visit without a crisis counts, together with its search and its sealed words. */
+    search(world, "qqvv");
+    CHECK(world_end(world));
+    CHECK_INT(count(world, counts), 3);
+    world->records_use = false;
 }
 
 static void test_a_wrong_candidate_keeps_the_help(struct world *world)

@@ -283,7 +283,8 @@
     X(DOOR_WORD, "door_word")                                                                      \
     X(CARD_LINK, "card_link")                                                                      \
     X(CLOCK_CONFIRM, "clock_confirm")                                                              \
-    X(REDATE, "redate")
+    X(REDATE, "redate")                                                                            \
+    X(USE_DAY, "use_day")
 
 enum op_kind {
 #define OP_ENUM(name, word) OP_##name,

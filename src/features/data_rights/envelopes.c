@@ -79,7 +79,8 @@ static void scan(const struct rights_search *search, const struct keys *keys, st
         " FROM envelope e JOIN op o ON o.n = e.op"
         " LEFT JOIN ticket t ON t.op = e.op LEFT JOIN typed_text x ON x.op = e.op"
         " WHERE e.box IS NOT NULL"
-        " AND o.kind NOT IN('search_miss', 'search_dismiss', 'channel_add', 'staff_phone')"
+        " AND o.kind NOT IN('search_miss', 'search_dismiss', 'use_day',"
+        " 'channel_add', 'staff_phone')"
         " AND NOT EXISTS (SELECT 1 FROM resident r WHERE r.op > 0 AND r.op = e.op AND r.id <> ?1)"
         " ORDER BY e.op",
         "s", search->subject->person);

@@ -8,6 +8,7 @@
 #include "features/escalation/content.h"
 #include "features/escalation/on_duty.h"
 #include "features/health/checks.h"
+#include "features/kiosk_use/totals.h"
 #include "features/notifications/advice.h"
 #include "features/notifications/channel.h"
 #include "lib/db/rehearsal.h"
@@ -203,6 +204,21 @@ static void add_trouble(void *ctx, const char *word, const char *tickets)
     add_kiosk(check, finding);
 }
 
+static void check_use(const struct kiosk_check *check)
+{
+    struct health *health = check->health;
+    struct use_last last = use_find_last(health->store, check->status->kiosk.id);
+    if (last.unused_days > 0) {
+        const char *days = text_number(health->arena, last.unused_days);
+        add_kiosk(check, (struct health_finding){.level = HEALTH_WARNING,
+                                                 .trouble = "unused",
+                                                 .what = HEALTH_FILL(health, MSG_USE_UNUSED, days),
+                                                 .remedy = health_say(MSG_USE_UNUSED_DO),
+                                                 .is_advice = true,
+                                                 .variant = text_number(health->arena, last.day)});
+    }
+}
+
 static void check_kiosk(void *ctx, const struct fleet_status *status)
 {
     struct kiosk_check check = {ctx, status};
@@ -239,6 +255,9 @@ static void check_kiosk(void *ctx, const struct fleet_status *status)
                                                   .trouble = "paused",
                                                   .what = health_say(MSG_HEALTH_KIOSK_PAUSED),
                                                   .remedy = health_say(MSG_HEALTH_PAUSED_DO)});
+    }
+    if (health->n == before) {
+        check_use(&check);
     }
     if (health->n == before) {
         add_kiosk(&check, (struct health_finding){.what = health_say(MSG_WEB_KIOSKS_WELL)});

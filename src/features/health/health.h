@@ -98,7 +98,8 @@ enum health_check { HEALTH_CHECK_LIST(HEALTH_CHECK_ENUM) HEALTH_CHECKS };
     X(ALARM, "untaken")                                                                            \
     X(KIOSK, "silent")                                                                             \
     X(KIOSK, "no_station")                                                                         \
-    X(KIOSK, "paused")
+    X(KIOSK, "paused")                                                                             \
+    X(KIOSK, "unused")
 
 /* The numbers are the values of the metric yizhan_health. */
 enum health_level { HEALTH_GOOD, HEALTH_WARNING, HEALTH_PROBLEM };

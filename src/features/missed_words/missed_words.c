@@ -1,21 +1,40 @@
 #include "features/missed_words/missed_words.h"
 
+#include <stdlib.h>
+
 #include "base/str.h"
+#include "core/staff/envelope.h"
 #include "core/staff/right.h"
 #include "core/store/database/spare.h"
 #include "core/store/envelopes/erasure.h"
 #include "core/store/internal.h"
 #include "features/publishing/publication.h"
 
+bool missed_words_seal(struct store *store, const char *words, char out[MISSED_WORDS_SEALED_SIZE])
+{
+    struct buf plain = {0};
+    struct envelope envelope;
+    unsigned char *box = NULL;
+    /* Cleaned words contain nothing that JSON would escape. The spaces hide their length. */
+    buf_printf(&plain, "{\"words\":\"%-*s\"}", MISSED_WORDS_SIZE, words);
+    bool is_sealed = envelope_seal(store, store->env, NULL, &plain, "", &box, &envelope) == OK;
+    if (is_sealed) {
+        hex_encode(envelope.box, envelope.box_len, out);
+    }
+    free(box);
+    buf_wipe(&plain);
+    return is_sealed;
+}
+
 /* An op may come without its envelope, which the kiosk has erased meanwhile. */
-static bool has_proper_envelope(const struct application *a)
+bool missed_words_has_proper_envelope(const struct application *a)
 {
     return a->envelope == NULL || a->envelope->erase_days <= MISSED_WORDS_DAYS;
 }
 
 static void decide_miss(struct application *a)
 {
-    verdict_set_by_hub(a, has_proper_envelope(a) ? REASON_NONE : REASON_BAD_BODY);
+    verdict_set_by_hub(a, missed_words_has_proper_envelope(a) ? REASON_NONE : REASON_BAD_BODY);
 }
 
 static void decide_dismissal(struct application *a)
@@ -28,14 +47,26 @@ static void decide_dismissal(struct application *a)
     decide_miss(a);
 }
 
-static void apply(struct application *a)
+void missed_words_list_op(struct application *a, instant at)
 {
     char own[KIOSK_ID_SIZE];
     bool is_dismissal = a->kind == OP_SEARCH_DISMISS;
     const char *station = is_dismissal ? a->body.station : station_of_op(a, own) ? own : "";
     db_run(a->store->db,
            "INSERT INTO missed_words(op, station, at, is_dismissal) VALUES(?1, ?2, ?3, ?4)", "isii",
-           a->n, station, a->judged_at, (int64_t)is_dismissal);
+           a->n, station, at, (int64_t)is_dismissal);
+}
+
+static void apply(struct application *a)
+{
+    missed_words_list_op(a, a->judged_at);
+}
+
+void missed_words_follow_day(struct store *store, int64_t op, const struct verdict *verdict)
+{
+    if (verdict->code != VERDICT_PROVISIONAL) {
+        db_run(store->db, "DELETE FROM missed_words WHERE op = ?1", "i", op);
+    }
 }
 
 static void erase_at_kiosk(struct store *store, int64_t op)
@@ -56,10 +87,8 @@ static void follow_verdict(struct store *store, int64_t op, const struct verdict
 /* Returns the row of the oldest op that waits for the hub, or 0, and when its words must go. */
 static int64_t find_oldest(struct store *store, instant *due)
 {
-    struct query *query = db_query(store->db,
-                                   "SELECT n, wall FROM op"
-                                   " WHERE n = (SELECT min(op) FROM missed_words)",
-                                   "");
+    struct query *query =
+        db_query(store->db, "SELECT op, at FROM missed_words ORDER BY op LIMIT 1", "");
     if (!query_next(query)) {
         return 0;
     }
@@ -71,7 +100,8 @@ static int64_t find_oldest(struct store *store, instant *due)
 
 bool missed_words_may_be_erased(const struct op *op)
 {
-    return str_equal(op->kind, op_kind_word(OP_SEARCH_MISS)) ||
+    return str_equal(op->kind, op_kind_word(OP_USE_DAY)) ||
+           str_equal(op->kind, op_kind_word(OP_SEARCH_MISS)) ||
            str_equal(op->kind, op_kind_word(OP_SEARCH_DISMISS));
 }
 

@@ -1,10 +1,14 @@
 /* The words for which visitors' searches found nothing, so that staff can attach them to an item.
  *
- *   search_miss     (no fields)   one visit looked in vain for the words in the envelope
- *   search_dismiss  station by    staff do not want to see the words in the envelope again
+ * The words travel with a kiosk's daily totals (features/kiosk_use/use.h). The kiosk cannot open an
+ * envelope to add to it, so it encrypts each search by itself when the visit ends. The day's
+ * envelope is {"sealed": [HEX…]}, and each of those opens to {"words": …}. So do the envelopes of:
  *
- * Both envelopes are {"words": …}. The words exist nowhere else, not even as a hash: the page opens
- * the envelopes and counts. Attaching is an ordinary publication of a subject of the vocabulary. */
+ *   search_dismiss  station by    staff do not want to see these words again
+ *   search_miss     (no fields)   one search; only kiosks of 0.8 and earlier make this op
+ *
+ * The words exist nowhere else, not even as a hash: the page opens the envelopes and counts.
+ * Attaching is an ordinary publication of a subject of the vocabulary. */
 #ifndef FEATURES_MISSED_WORDS_MISSED_WORDS_H
 #define FEATURES_MISSED_WORDS_MISSED_WORDS_H
 
@@ -14,12 +18,28 @@ enum {
     MISSED_WORDS_DAYS = 90,  /* until an envelope is erased */
     MISSED_WORDS_VISITS = 5, /* that must have used the words before staff see them */
     MISSED_WORDS_SIZE = 181, /* 60 Chinese characters */
+    MISSED_WORDS_SEALED_SIZE = 512,
 };
+#define MISSED_WORDS_SEALED "sealed"
+#define MISSED_WORDS_PATH "missed_words"
+
+struct application;
 
 /* Writes what may be kept of a text: its Chinese characters and lower-case words, without numbers
  * in any spelling. A hyphen joins the words, as in an entry of the vocabulary. Returns false if too
  * little is left to be worth keeping. */
 bool missed_words_clean(const char *typed, char out[MISSED_WORDS_SIZE]);
+
+/* Kiosk: encrypts cleaned words for the hub, as hexadecimal. False: it lacks the hub's key. */
+bool missed_words_seal(struct store *store, const char *words, char out[MISSED_WORDS_SEALED_SIZE]);
+
+/* For an op with such words: the check in its rule, and its effect. `at` is when they were missed.
+ */
+bool missed_words_has_proper_envelope(const struct application *a);
+void missed_words_list_op(struct application *a, instant at);
+/* Kiosk: the hub has a day's words. The kiosk keeps their envelope as long as the op, in case the
+ * hub is restored from an older backup. */
+void missed_words_follow_day(struct store *store, int64_t op, const struct verdict *verdict);
 
 /* Kiosk: erases the words that no hub has fetched in time. Brings *next_at forward to when the next
  * ones are due. Call it outside a batch. */

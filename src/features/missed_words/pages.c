@@ -1,6 +1,5 @@
 /* The staff pages: missed_words lists the words that found nothing and those that are attached, and
- * missed_words/OP[/TAB] offers the items to which the words of that op can be attached. */
-#include <inttypes.h>
+ * missed_words/ID[/TAB] offers the items to which the words with that id can be attached. */
 #include <string.h>
 
 #include "base/str.h"
@@ -9,7 +8,7 @@
 #include "features/missed_words/tally.h"
 #include "features/publishing/publication.h"
 
-#define LIST_PATH "missed_words"
+#define LIST_PATH MISSED_WORDS_PATH
 
 enum tab { TAB_SERVICES, TAB_ACTIVITIES, TAB_REQUESTS, TAB_THINGS, TAB_PAGES, TABS };
 
@@ -58,15 +57,6 @@ struct builder {
 static const char *first_line(struct ledger_call *call, const char *text)
 {
     return arena_strndup(call->arena, text, strcspn(text, "\n"));
-}
-
-static const char *readable(struct ledger_call *call, const char *words)
-{
-    char *text = arena_strdup(call->arena, words);
-    for (char *at = text; (at = strchr(at, '-')) != NULL;) {
-        *at = ' ';
-    }
-    return text;
 }
 
 static const char *subject_id(struct ledger_call *call, const char *words)
@@ -125,7 +115,7 @@ static void add_attached(const struct builder *builder)
         }
         const char *name = item_name(builder, json_word(subject, "leads_to"));
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
-                                               .label = readable(call, words),
+                                               .label = tally_spell(words, call->arena),
                                                .line = LF(call, MSG_MISSED_WORDS_FINDS, name)});
         ledger_add(call,
                    (struct outline_part){
@@ -158,13 +148,12 @@ static void show_list(const struct builder *builder)
         const struct tally *tally = &builder->tallies[i];
         if (!is_attached(builder, tally)) {
             shown++;
-            ledger_add(call,
-                       (struct outline_part){.kind = OUTLINE_ROW,
-                                             .id = LP(call, "words.%" PRId64, tally->op),
-                                             .icon = "search",
-                                             .label = readable(call, tally->words),
-                                             .line = describe(call, tally),
-                                             .go = LP(call, LIST_PATH "/%" PRId64, tally->op)});
+            ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                                   .id = LP(call, "words.%s", tally->id),
+                                                   .icon = "search",
+                                                   .label = tally_spell(tally->words, call->arena),
+                                                   .line = describe(call, tally),
+                                                   .go = LP(call, LIST_PATH "/%s", tally->id)});
         }
     }
     if (shown == 0) {
@@ -209,16 +198,15 @@ static void show_choice(const struct builder *builder, const struct tally *tally
 {
     struct ledger_call *call = builder->call;
     call->page.up = LIST_PATH;
-    ledger_title(call, LF(call, MSG_MISSED_WORDS_ASK, readable(call, tally->words)),
+    ledger_title(call, LF(call, MSG_MISSED_WORDS_ASK, tally_spell(tally->words, call->arena)),
                  LT(call, MSG_MISSED_WORDS_PUBLIC));
     for (int tab = 0; tab < TABS; tab++) {
-        ledger_add(call,
-                   (struct outline_part){
-                       .kind = OUTLINE_TAB,
-                       .id = LP(call, "tab.%s", tabs[tab].word),
-                       .label = LT(call, tabs[tab].label),
-                       .state = tab == (int)shown ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
-                       .go = LP(call, LIST_PATH "/%" PRId64 "/%s", tally->op, tabs[tab].word)});
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_TAB,
+                             .id = LP(call, "tab.%s", tabs[tab].word),
+                             .label = LT(call, tabs[tab].label),
+                             .state = tab == (int)shown ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
+                             .go = LP(call, LIST_PATH "/%s/%s", tally->id, tabs[tab].word)});
     }
     add_dismissal(call, tally->words);
     for (size_t i = 0; i < builder->items_n; i++) {
@@ -232,16 +220,16 @@ static void show_choice(const struct builder *builder, const struct tally *tally
 static bool show_words(const struct builder *builder)
 {
     struct ledger_call *call = builder->call;
-    int64_t op;
     int tab = 0;
     while (call->args[1][0] != '\0' && tab < TABS && !str_equal(call->args[1], tabs[tab].word)) {
         tab++;
     }
-    if (tab == TABS || !str_to_int(call->args[0], 1, INT64_MAX, &op)) {
+    if (tab == TABS) {
         return false;
     }
     for (size_t i = 0; i < builder->tallies_n; i++) {
-        if (builder->tallies[i].op == op && !is_attached(builder, &builder->tallies[i])) {
+        if (str_equal(builder->tallies[i].id, call->args[0]) &&
+            !is_attached(builder, &builder->tallies[i])) {
             show_choice(builder, &builder->tallies[i], (enum tab)tab);
             return true;
         }
@@ -259,7 +247,10 @@ static bool show(struct ledger_call *call)
     struct builder builder = {.call = call, .copy = copy_of_rows(rows, rows_n)};
     builder.items =
         search_items(call->arena, call->catalogue, call->station, call->lang, &builder.items_n);
-    builder.tallies = tally_count(call, &builder.tallies_n);
+    const struct ledger_asker reader = {call->store, call->keys, call->member, call->now,
+                                        call->lang};
+    builder.tallies = tally_count(&reader, call->arena, &builder.tallies_n);
+    call->page.has_opened = builder.tallies_n > 0;
     bool is_there = true;
     if (call->args[0][0] == '\0') {
         show_list(&builder);
@@ -270,9 +261,11 @@ static bool show(struct ledger_call *call)
     return is_there;
 }
 
+/* In a browser, the page of the kiosks' use leads here, but a greeter may not open that page. */
 static void offer(struct ledger_call *call)
 {
-    if (publication_may(call->store, call->member, call->station)) {
+    if ((!call->is_browser || call->member->role == MEMBER_GREETER) &&
+        publication_may(call->store, call->member, call->station)) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "ledger.missed_words",
                                                .icon = "search",

@@ -1,57 +1,86 @@
 #include "features/missed_words/tally.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/buf.h"
 #include "base/str.h"
 #include "base/wipe.h"
+#include "core/content/catalogue/errands.h"
+#include "core/content/catalogue/subjects.h"
 #include "core/content/diff/copy.h"
+#include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
 
-/* So many of the newest envelopes are opened for one page, which takes about a second. */
+/* So many of the newest searches are opened for one page, which takes about a second. */
 enum { OPENED_MAX = 10000 };
 
 struct use {
-    const char *words;
+    const char *words, *station;
     int64_t op;
+    size_t index; /* among the searches of its op */
     instant at;
     bool is_dismissal;
 };
 
 /* The words are cleaned again, so that the page does not depend on what a kiosk has done. */
-static struct use *read_uses(struct ledger_call *call, size_t *n)
+static void add_use(struct buf *uses, struct use use, const json_t *opened, struct arena *arena)
 {
-    struct buf uses = {0};
-    struct query *query = db_query(
-        call->store->db,
-        "SELECT op, at, is_dismissal FROM missed_words"
-        " WHERE station = ?1 AND at > ?2 ORDER BY at DESC LIMIT ?3",
-        "sii", call->station, call->now - MISSED_WORDS_DAYS * (instant)DAY_S, (int64_t)OPENED_MAX);
-    while (query_next(query)) {
-        char words[MISSED_WORDS_SIZE];
-        json_t *opened = ledger_open(call, query_int(query, 0));
-        if (missed_words_clean(json_word(opened, "words"), words)) {
-            struct use use = {arena_strdup(call->arena, words), query_int(query, 0),
-                              query_int(query, 1), query_int(query, 2) != 0};
-            buf_append(&uses, &use, sizeof use);
+    char words[MISSED_WORDS_SIZE];
+    if (missed_words_clean(json_word(opened, "words"), words)) {
+        use.words = arena_strdup(arena, words);
+        buf_append(uses, &use, sizeof use);
+    }
+    wipe_memory(words, sizeof words);
+}
+
+static json_t *open_sealed(const struct hub_keys *keys, const json_t *hex)
+{
+    unsigned char box[MISSED_WORDS_SEALED_SIZE / 2];
+    size_t len = json_string_length(hex) / 2;
+    return len > 0 && len <= sizeof box && hex_decode(json_string_value(hex), box, len)
+               ? envelope_open_box(keys, box, len)
+               : NULL;
+}
+
+static void read_uses(const struct ledger_asker *reader, struct arena *arena, struct buf *uses)
+{
+    struct query *query =
+        db_query(reader->store->db,
+                 "SELECT m.op, m.at, m.is_dismissal, m.station, e.box FROM missed_words m"
+                 " JOIN envelope e ON e.op = m.op WHERE m.station IN"
+                 " (SELECT station FROM kiosk WHERE ?1 = '' OR station = ?1) AND m.at > ?2"
+                 " ORDER BY m.at DESC, m.op DESC LIMIT ?3",
+                 "sii", reader->member->station, reader->now - MISSED_WORDS_DAYS * (instant)DAY_S,
+                 (int64_t)OPENED_MAX);
+    for (size_t opened_n = 0; query_next(query); opened_n++) {
+        size_t len = 0;
+        const unsigned char *box = query_blob(query, 4, &len);
+        struct use use = {.op = query_int(query, 0),
+                          .at = query_int(query, 1),
+                          .is_dismissal = query_int(query, 2) != 0,
+                          .station = arena_strdup(arena, query_text(query, 3))};
+        json_t *opened = len > 0 ? envelope_open_box(reader->keys, box, len) : NULL;
+        const json_t *sealed = json_object_get(opened, MISSED_WORDS_SEALED);
+        add_use(uses, use, opened, arena);
+        for (; use.index < json_array_size(sealed) && opened_n < OPENED_MAX; use.index++) {
+            json_t *one = open_sealed(reader->keys, json_array_get(sealed, use.index));
+            add_use(uses, use, one, arena);
+            json_decref(one);
+            opened_n++;
         }
-        wipe_memory(words, sizeof words);
         json_decref(opened);
     }
-    *n = uses.len / sizeof(struct use);
-    struct use *list = arena_array(call->arena, *n + 1, sizeof *list);
-    if (*n > 0) {
-        memcpy(list, uses.data, uses.len);
-    }
-    buf_fini(&uses);
-    return list;
 }
 
 static int by_words(const void *a, const void *b)
 {
     const struct use *left = a, *right = b;
     int order = strcmp(left->words, right->words);
+    if (order == 0 && left->op == right->op) {
+        return left->index < right->index ? -1 : 1;
+    }
     return order != 0 ? order : left->op < right->op ? -1 : 1;
 }
 
@@ -62,15 +91,56 @@ static int by_visits(const void *a, const void *b)
                                          : strcmp(left->words, right->words);
 }
 
-struct tally *tally_count(struct ledger_call *call, size_t *n)
+/* Whether the words lead to an item at this station, or one of its errands now has them. */
+static bool is_answered(const struct catalogue *catalogue, const char *station, const char *words)
 {
-    size_t uses_n;
-    struct use *uses = read_uses(call, &uses_n);
-    struct tally *list = arena_array(call->arena, uses_n / MISSED_WORDS_VISITS + 1, sizeof *list);
-    qsort(uses, uses_n, sizeof *uses, by_words);
+    struct arena arena = {0};
+    size_t n = 0;
+    bool is_so = catalogue_find_station(catalogue, station) == NULL;
+    const struct subject *subjects = subjects_read(catalogue, station, &arena, &n);
+    for (size_t i = 0; i < n && !is_so; i++) {
+        is_so = subjects[i].leads_to[0] != '\0' && str_equal(subjects[i].words.zh, words);
+    }
+    const struct page **errands = errands_list(catalogue, station, &arena, &n);
+    for (size_t i = 0; i < n && !is_so; i++) {
+        is_so = strstr(text_in(errands[i]->name, LANG_ZH), words) != NULL ||
+                strstr(text_in(errands[i]->found_by, LANG_ZH), words) != NULL;
+    }
+    arena_fini(&arena);
+    return is_so;
+}
+
+/* Returns the first station of these uses at which their words find nothing, or NULL. */
+static const char *find_lacking(const struct catalogue *catalogue, const struct use *uses, size_t n)
+{
+    for (size_t i = 0; i < n; i++) {
+        size_t first = 0;
+        while (!str_equal(uses[first].station, uses[i].station)) {
+            first++;
+        }
+        if (first == i && !is_answered(catalogue, uses[i].station, uses[i].words)) {
+            return uses[i].station;
+        }
+    }
+    return NULL;
+}
+
+struct tally *tally_count(const struct ledger_asker *reader, struct arena *arena, size_t *n)
+{
+    struct buf read = {0};
+    if (reader->keys != NULL) {
+        read_uses(reader, arena, &read);
+    }
+    struct use *uses = (void *)read.data;
+    size_t uses_n = read.len / sizeof *uses;
+    struct tally *list = arena_array(arena, uses_n / MISSED_WORDS_VISITS + 1, sizeof *list);
+    if (uses_n > 0) {
+        qsort(uses, uses_n, sizeof *uses, by_words);
+    }
     *n = 0;
     for (size_t i = 0; i < uses_n;) {
-        struct tally tally = {.words = uses[i].words, .op = uses[i].op};
+        const struct use *first = &uses[i];
+        struct tally tally = {.words = first->words};
         bool is_dismissed = false;
         for (; i < uses_n && str_equal(uses[i].words, tally.words); i++) {
             is_dismissed |= uses[i].is_dismissal;
@@ -78,9 +148,26 @@ struct tally *tally_count(struct ledger_call *call, size_t *n)
             tally.last_at = uses[i].at > tally.last_at ? uses[i].at : tally.last_at;
         }
         if (!is_dismissed && tally.visits >= MISSED_WORDS_VISITS) {
+            tally.station =
+                find_lacking(store_catalogue(reader->store), first, (size_t)tally.visits);
+        }
+        if (tally.station != NULL) {
+            tally.id = first->index == 0
+                           ? arena_printf(arena, "%" PRId64, first->op)
+                           : arena_printf(arena, "%" PRId64 "-%zu", first->op, first->index);
             list[(*n)++] = tally;
         }
     }
+    buf_fini(&read);
     qsort(list, *n, sizeof *list, by_visits);
     return list;
+}
+
+const char *tally_spell(const char *words, struct arena *arena)
+{
+    char *text = arena_strdup(arena, words);
+    for (char *at = text; (at = strchr(at, '-')) != NULL;) {
+        *at = ' ';
+    }
+    return text;
 }

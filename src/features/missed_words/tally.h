@@ -1,4 +1,4 @@
-/* Counts how many visits used the same words. Private to this folder. */
+/* Counts how many visits searched in vain for the same words. */
 #ifndef FEATURES_MISSED_WORDS_TALLY_H
 #define FEATURES_MISSED_WORDS_TALLY_H
 
@@ -6,13 +6,16 @@
 
 struct tally {
     const char *words;
-    int64_t op; /* the row of the first op with these words; it stands for them in a path */
+    const char *id;      /* stands for the words in a path: MISSED_WORDS_PATH/ID */
+    const char *station; /* one at which the words were missed, and still find nothing */
     int visits;
     instant last_at;
 };
 
-/* Returns the station's words that enough visits used and that nobody has dismissed, the most used
- * first, in the call's arena. */
-struct tally *tally_count(struct ledger_call *call, size_t *n);
+/* Adds up the searches at all stations where the reader works. Returns the words that enough visits
+ * used, that nobody has dismissed and that still lack an answer, the most used first. */
+struct tally *tally_count(const struct ledger_asker *reader, struct arena *arena, size_t *n);
+/* Returns cleaned words as staff read them, with spaces for the hyphens. */
+const char *tally_spell(const char *words, struct arena *arena);
 
 #endif

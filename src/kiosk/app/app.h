@@ -446,7 +446,6 @@ struct visit {
     struct finder finder;
     enum crisis draft_crisis; /* what its free text tells of (kiosk/layout/form_help.h) */
     uint64_t draft_checked;   /* the hash of that text */
-    struct missed_visit missed;
     struct lookup lookup;
     struct call call;
     struct submission submission;
@@ -532,6 +531,13 @@ struct model {
 enum tries { TRIES_PHONE, TRIES_SHORT, TRIES_KINDS };
 enum { PASSING_SIZE = 768, AWAITED_MAX = 8 };
 
+/* What an update leaves for use_counter.h, which takes it away at once. */
+struct use_news {
+    char tile[CONTENT_ID_SIZE];     /* that was pressed */
+    char missed[MISSED_WORDS_SIZE]; /* of a search that has ended without an answer */
+    bool has_visit_ended;
+};
+
 /* What goes on over the visits: numbers that are given once, and limits that nobody ends by
  * leaving. */
 struct lasting {
@@ -540,7 +546,7 @@ struct lasting {
     int64_t wrong_badges_ms[BADGE_TRIES_MAX];   /* in the order they came */
     struct intent call_off; /* of a call that did not get through; id 0: none is under way */
     struct intent sos;      /* the last one; it outlives who leaves at once */
-    struct missed_report missed;
+    struct use_news use;
     int64_t rings_ms;           /* when an alarm is said next; 0: none rings */
     bool is_evacuating;         /* what is said then is that people must leave */
     uint64_t coming_said;       /* whose coming to which alarm was said last, as a hash */

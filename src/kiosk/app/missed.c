@@ -2,7 +2,6 @@
 
 #include <string.h>
 
-#include "base/hash.h"
 #include "base/str.h"
 #include "base/wipe.h"
 #include "kiosk/app/app.h"
@@ -34,27 +33,21 @@ void missed_note_form(struct app *app, const char *request)
     (void)str_copy(search->form, sizeof search->form, request);
 }
 
-static bool is_new_in_visit(struct missed_visit *visit, const char *words)
+void missed_follow(struct app *app)
 {
-    if (visit->n >= MISSED_PER_VISIT) {
-        return false;
+    struct missed_search *search = &app->visit.finder.missed;
+    const struct submission *submission = &app->visit.submission;
+    if (submission->state == SUBMISSION_SENT && submission->intent.kind == OP_FILE &&
+        str_equal(submission->intent.file.request, search->form)) {
+        search->is_missed = true;
     }
-    uint64_t hash = hash_text(HASH_BEGIN, words);
-    for (size_t i = 0; i < visit->n; i++) {
-        if (visit->hashes[i] == hash) {
-            return false;
-        }
-    }
-    visit->hashes[visit->n++] = hash;
-    return true;
 }
 
 void missed_end_search(struct app *app)
 {
     struct missed_search *search = &app->visit.finder.missed;
-    if (search->is_missed && search->words[0] != '\0' &&
-        is_new_in_visit(&app->visit.missed, search->words)) {
-        memcpy(app->lasting.missed.words, search->words, sizeof search->words);
+    if (search->is_missed && search->words[0] != '\0') {
+        memcpy(app->lasting.use.missed, search->words, sizeof search->words);
     }
     wipe_memory(search, sizeof *search);
 }

@@ -1,40 +1,20 @@
-/* Notes what a visitor finally looked for in vain, and submits it when the search is over
- * (features/missed_words/missed_words.h). Main thread. */
+/* Notes what a visitor finally looked for in vain, and leaves it for use_counter.h when the search
+ * is over. Main thread. */
 #ifndef KIOSK_APP_MISSED_H
 #define KIOSK_APP_MISSED_H
 
 #include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
 
 #include "core/domain/session.h"
 #include "features/missed_words/missed_words.h"
 
 struct app;
-struct effects;
-struct event;
-struct intent;
-
-/* A visit reports at most so many different searches. */
-enum { MISSED_PER_VISIT = 8 };
 
 /* The search in hand. It is a part of the finder. */
 struct missed_search {
     char words[MISSED_WORDS_SIZE]; /* cleaned; "" if there is nothing to report */
     bool is_missed;
     char form[CONTENT_ID_SIZE]; /* the request into which the words were copied, or "" */
-};
-
-/* What this visit has reported, so that it counts once for the same words. */
-struct missed_visit {
-    uint64_t hashes[MISSED_PER_VISIT];
-    size_t n;
-};
-
-/* The report that is on its way to the worker. It outlives the visit. */
-struct missed_report {
-    char words[MISSED_WORDS_SIZE];
-    struct intent *intent; /* NULL while none is under way */
 };
 
 /* The finder has a new text, which is not just a shortened one. */
@@ -47,14 +27,7 @@ void missed_note_opened(struct app *app);
 void missed_note_form(struct app *app, const char *request);
 /* The search is over. */
 void missed_end_search(struct app *app);
-
-/* ---- missed_report.c ---- */
-
-/* Call this after each event. */
-void missed_follow(struct app *app, struct effects *effects);
-/* Returns whether the event answers the report. */
-bool missed_answered(struct app *app, const struct event *event);
-/* Wipes and frees the report that is under way. */
-void missed_drop_report(struct app *app);
+/* Call this after each event. Words that were sent in a form had no answer, whatever they found. */
+void missed_follow(struct app *app);
 
 #endif

@@ -37,7 +37,6 @@ void app_destroy(struct app *app)
         app->setup.screens->destroy(app);
     }
     arena_fini(&app->model.arena);
-    missed_drop_report(app);
     note_destroy(&app->visit.note);
     buf_wipe(&app->visit.listening.ogg);
     arena_fini(&app->frame_arenas[0]);
@@ -115,8 +114,7 @@ static void follow_printers(struct app *app, const struct event *event)
 
 static void follow_answer(struct app *app, const struct event *event, struct effects *effects)
 {
-    if (missed_answered(app, event) || staff_submitted(app, event, effects) ||
-        event->answer->id == app->lasting.sos.id) {
+    if (staff_submitted(app, event, effects) || event->answer->id == app->lasting.sos.id) {
         return;
     }
     if (event->answer->kind == OP_CALL || event->answer->kind == OP_CALL_OFF) {
@@ -169,7 +167,7 @@ void app_finish_update(struct app *app, const struct event *event, struct effect
     }
     app->setup.screens->follow(app, event, effects);
     network_follow(app, event, effects);
-    missed_follow(app, effects);
+    missed_follow(app);
     ring_follow(app);
     speak_follow(app, event, effects);
     glance_follow(app, event);
@@ -320,11 +318,10 @@ bool app_is_settled(const struct app *app)
                   is_printing(app->visit.page_job, app->visit.page_job_state);
     return app->visit.burst.len == 0 && app->visit.ring.up_ms == 0 &&
            app->visit.submission.state != SUBMISSION_SENT && !app->visit.call.is_sending &&
-           app->visit.sos.sending == 0 && app->lasting.call_off.id == 0 &&
-           app->lasting.missed.intent == NULL && !prints && !app->visit.lookup.is_asking &&
-           app->visit.lookup.own.ask_id == 0 && app->visit.rider.ask_id == 0 &&
-           staff_is_settled(app) && app->draft_id == 0 && !app->link.is_busy &&
-           typing_is_settled(app) && !app->machine.is_printing &&
+           app->visit.sos.sending == 0 && app->lasting.call_off.id == 0 && !prints &&
+           !app->visit.lookup.is_asking && app->visit.lookup.own.ask_id == 0 &&
+           app->visit.rider.ask_id == 0 && staff_is_settled(app) && app->draft_id == 0 &&
+           !app->link.is_busy && typing_is_settled(app) && !app->machine.is_printing &&
            app->visit.note.state != NOTE_WAITS && note_deadline_ms(app) == INT64_MAX &&
            app->visit.listening.state != LISTEN_OPENING;
 }

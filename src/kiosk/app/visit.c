@@ -296,6 +296,7 @@ void app_wipe(struct app *app, enum screen_id then, struct effects *effects)
     listen_end(app, effects);
     finder_wipe(app);
     call_end(app, effects);
+    app->lasting.use.has_visit_ended = true;
     visit_begin(app, app_is_in_use(app) ? then : SCREEN_ENROLL);
     app_wipe_frames(app);
     arena_wipe(&app->model.arena);

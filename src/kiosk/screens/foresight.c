@@ -151,6 +151,7 @@ static void copy_ignored(struct app *to, const struct app *from)
     to->visit.idle.since_ms = from->visit.idle.since_ms;
     to->visit.idle.has_left = from->visit.idle.has_left;
     to->lasting.touched_ms = from->lasting.touched_ms;
+    memcpy(&to->lasting.use, &from->lasting.use, sizeof to->lasting.use);
     to->setup.at_ms = from->setup.at_ms;
     to->setup.now = from->setup.now;
 }

@@ -116,6 +116,7 @@
     X(card_link)                                                                                   \
     X(card_confirmation)                                                                           \
     X(station_pages)                                                                               \
+    X(kiosk_use)                                                                                   \
     X(missed_words)                                                                                \
     X(concern_words)                                                                               \
     X(strike)                                                                                      \

@@ -35,6 +35,7 @@ static enum reach reach_of(struct store *store, const char *kind)
     case OP_SHOWN:
     case OP_PRINTED:
     case OP_SEARCH_MISS:
+    case OP_USE_DAY:
         return REACH_NOBODY;
     /* Alarms ring at neighbouring stations too, and a member may have left the station. */
     case OP_SOS:

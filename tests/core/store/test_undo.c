@@ -297,7 +297,7 @@ static const char undo_nothing[] =
     "whistle alarm_ahead alarm_take alarm_arrive alarm_close reach inspect resident building "
     "care_open care_look care_assess care_sign care_steward care_begin care_enter care_wish post "
     "posting_change posting_lapse posting_back offer_enter offer_renew offer_look need_order recap "
-    "channel_add channel_templates channel_test staff_phone search_miss search_dismiss "
+    "channel_add channel_templates channel_test staff_phone search_miss search_dismiss use_day "
     "volunteer roster_add roster_change census supplement loan_look release import_begin "
     "request_note reply call_back photo photo_show visitor_photo add_words "
     "reclassify merge "

@@ -3,7 +3,8 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/subjects.h"
-#include "features/missed_words/missed_words.h"
+#include "core/store/ops/replica.h"
+#include "features/kiosk_use/use.h"
 #include "features/studio/editor.h"
 #include "support/check.h"
 
@@ -31,7 +32,22 @@ static void end(struct scene *scene)
     arena_fini(&scene->arena);
 }
 
+/* The words go to the hub at once, as if the day had ended. */
 static void miss(struct scene *scene, int kiosk, const char *words, int visits)
+{
+    day_number today = day_of_instant(scene->world.clock.wall);
+    struct use_entry entry = {today - 1, 0, .has_visit = true, .visit.searches_n = 1};
+    (void)str_copy(entry.visit.searches[0], MISSED_WORDS_SIZE, words);
+    for (int i = 1; i <= visits; i++) {
+        bool has_ops = false;
+        entry.today = i == visits ? today : 0;
+        CHECK_INT(use_record(scene->world.kiosks[kiosk].store, &entry, &has_ops), OK);
+        CHECK_INT(has_ops, i == visits);
+    }
+}
+
+/* A kiosk of 0.8 makes an op for each search. */
+static void miss_as_before(struct scene *scene, int kiosk, const char *words, int visits)
 {
     struct op_maker maker = maker_of(&scene->world.kiosks[kiosk]);
     struct intent *intent = arena_alloc(&scene->arena, sizeof *intent);
@@ -149,10 +165,13 @@ static void test_five_visits(void)
     station_add_hill(&scene.world);
     hire(&scene.world, "wu", MEMBER_GREETER, "demo", &greeter);
     miss(&scene, 0, WORDS, 2);
-    miss(&scene, 1, WORDS, 2);
+    miss_as_before(&scene, 1, WORDS, 2);
     miss(&scene, HILL_KIOSK, WORDS, 1);
     CHECK(!shows(list(&scene), WORDS));
     CHECK(!shows(page_for(&scene, &scene.officer, first_path(&scene)), WORDS));
+    struct clerk of_all = scene.officer;
+    of_all.member.station[0] = '\0';
+    CHECK(shows(page_for(&scene, &of_all, "missed_words"), "5 visits, "));
     miss(&scene, 1, WORDS "138", 1);
     CHECK(shows(list(&scene), WORDS) && shows(list(&scene), "5 visits, "));
     CHECK(!shows(page_for(&scene, &greeter, "missed_words"), WORDS));
@@ -205,11 +224,11 @@ static void test_erasure(void)
     begin(&scene);
     struct store *hub = scene.world.hub.store, *online = scene.world.kiosks[0].store,
                  *offline = scene.world.kiosks[1].store;
-    miss(&scene, 0, WORDS, MISSED_WORDS_VISITS);
+    miss_as_before(&scene, 0, WORDS, MISSED_WORDS_VISITS);
     CHECK_INT(world_int(online, BOXES), MISSED_WORDS_VISITS);
     CHECK(shows(list(&scene), WORDS));
     CHECK_INT(world_int(online, BOXES), 0);
-    miss(&scene, 1, WORDS, 2);
+    miss_as_before(&scene, 1, WORDS, 2);
 
     instant next_at = 0;
     wait_days(&scene, MISSED_WORDS_DAYS - 1);
@@ -232,11 +251,38 @@ static void test_erasure(void)
     end(&scene);
 }
 
+/* A day's words are gone 90 days after the day began, whether or not the hub has got them. */
+static void test_erasure_of_days(void)
+{
+    struct scene scene;
+    instant next_at = 0;
+    begin(&scene);
+    struct store *hub = scene.world.hub.store, *online = scene.world.kiosks[0].store,
+                 *offline = scene.world.kiosks[1].store;
+    miss(&scene, 0, WORDS, MISSED_WORDS_VISITS);
+    CHECK(shows(list(&scene), WORDS));
+    missed_words_erase_unsent(online, scene.world.clock.wall, &next_at);
+    CHECK_INT(next_at, 0);
+    miss(&scene, 1, WORDS, 1);
+    CHECK_INT(world_int(offline, BOXES), 1);
+    wait_days(&scene, MISSED_WORDS_DAYS - 1);
+    missed_words_erase_unsent(offline, scene.world.clock.wall, &next_at);
+    CHECK_INT(world_int(offline, BOXES), 0);
+    CHECK(!shows(list(&scene), WORDS));
+    CHECK_INT(world_int(hub, BOXES), 0);
+    CHECK_INT(outbox_forget(online, scene.world.clock.wall - REPLICA_KEPT_S), OK);
+    CHECK_INT(world_int(online, BOXES), 0);
+    CHECK_INT(world_int(hub, "SELECT sum(n) FROM report_use WHERE what = 'missed'"),
+              MISSED_WORDS_VISITS + 1);
+    end(&scene);
+}
+
 int main(void)
 {
     test_numbers_are_removed();
     test_five_visits();
     test_attaching();
     test_erasure();
+    test_erasure_of_days();
     return check_done();
 }

@@ -538,6 +538,12 @@ void world_event(struct world *world, struct event event)
     event.at_ms = world->mono_ms;
     event.now = world->now;
     app_update(&world->app, &event, &world->effects);
+    struct use_entry entry;
+    bool has_ops = false;
+    if (use_counter_follow(&world->use, &world->app, &event, &entry) && world->records_use &&
+        use_record(world->store, &entry, &has_ops) != OK) {
+        abort();
+    }
     const struct catalogue *catalogue = world->app.setup.catalogue;
     if (world->kept_tenths > 0 && catalogue != NULL && catalogue != &world->catalogue) {
         world_set_screens(world, world->kept_tenths);

@@ -9,6 +9,7 @@
 #include "core/crypto/keys.h"
 #include "core/store/store.h"
 #include "kiosk/app/app.h"
+#include "kiosk/app/use_counter.h"
 #include "lib/ime/entry.h"
 #include "lib/printer/orders.h"
 #include "service/engine/step.h"
@@ -50,6 +51,8 @@ struct world {
     bool is_helper_slow;         /* the test sends that answer itself */
     int64_t network_requests;
     struct wifi_join joined; /* the last join that was asked for */
+    struct use_counter use;
+    bool records_use; /* What is counted is stored, and so becomes an op each day. */
 };
 
 /* Tuesday, 24 November 2026, 14:32. */

@@ -84,6 +84,7 @@ yizhan_e2e_test(voice)
 yizhan_e2e_test(note)
 yizhan_e2e_test(search)
 yizhan_e2e_test(missed_words)
+yizhan_e2e_test(use)
 yizhan_e2e_test(plan)
 yizhan_e2e_test(look)
 

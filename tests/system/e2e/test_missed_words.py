@@ -27,7 +27,12 @@ class MissedWordsTest(MemberTest):
         kiosk = self.kiosk = self.stage.start_kiosk(content=files)
         for _ in range(5):
             self.assertEqual(self.search(), [])
-        wait_until(lambda: len(self.hub.rows("SELECT 1 FROM missed_words")) == 5, "five reports")
+        kiosk.stop()
+        self.stage.clocks.pass_s(24 * 3600)
+        kiosk.token = None
+        kiosk.start()
+        wait_until(lambda: self.hub.report("use", what="missed", n=5), "the day's report")
+        kiosk.wait_handed_over()
         self.assertEqual(find_in_clear(self.stage.folder, WORDS), [])
 
         self.sign_in(kiosk, *badge)

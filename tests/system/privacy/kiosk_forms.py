@@ -76,7 +76,8 @@ class Typist:
 
     def sync(self):
         """The answer to an op brings the rows that the hub has for the kiosk."""
-        self.search(self.missed)
+        self.begin("visitor.rider", "rider.present")
+        self.leave()
         self.kiosk.wait_handed_over()
 
     def search(self, text):

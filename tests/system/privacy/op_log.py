@@ -51,8 +51,13 @@ class OpLog:
         plain = ctypes.create_string_buffer(len(box) - SEAL_OVERHEAD)
         size = ctypes.c_ulonglong(len(box))
         for pair in ((self.keys["box-public"], self.keys["box-secret"]), self.common):
-            if not self.sodium.crypto_box_seal_open(plain, box, size, *pair):
+            if self.sodium.crypto_box_seal_open(plain, box, size, *pair):
+                continue
+            if not plain.raw.startswith(b'{"sealed":['):
                 return plain.raw
+            # Each search of a kiosk's day is sealed once more.
+            searches = map(bytes.fromhex, json.loads(plain.raw)["sealed"])
+            return b"[%s]" % b",".join(map(self.unseal, searches))
         raise AssertionError("an envelope does not open with the hub's key")
 
     def note(self, op, data, is_sealed):

@@ -36,7 +36,7 @@ MAY_READ = {
     "another station's manager": (),
     "a greeter": AT_THE_DESK,
     "an officer of no grid": AT_THE_DESK + ("offer_enter *", "volunteer *", "roster_* *",
-                                            "supplement *", "search_miss *"),
+                                            "supplement *", "use_day *"),
     "a system without the right personal": (),
 }
 # With the resident's consent, a transfer shows these to the new station, on its own pages only.

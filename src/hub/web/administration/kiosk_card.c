@@ -3,6 +3,7 @@
 #include "core/fleet/address_change.h"
 #include "core/fleet/manage.h"
 #include "core/fleet/trouble.h"
+#include "features/kiosk_use/totals.h"
 #include "features/updates/offers.h"
 #include "hub/web/administration/parts.h"
 
@@ -43,6 +44,11 @@ struct markup admin_markup_kiosk_state(struct html *html, const struct kiosk_hea
         return html_format(html, "<span class=\"end mark yellow\">%s%s</span>",
                            markup_icon(html, "mark-yellow"),
                            html_say(html, MSG_ADMIN_KIOSK_TROUBLED));
+    }
+    int unused_days = use_find_last(html->store, kiosk->status.kiosk.id).unused_days;
+    if (unused_days > 0) {
+        return html_format(html, "<span class=\"end tag yellow\">%s</span>",
+                           html_say(html, MSG_USE_UNUSED, unused_days));
     }
     if (is_in_contact(html, kiosk)) {
         return html_format(html, "<span class=\"end green whole\">%s %s</span>",

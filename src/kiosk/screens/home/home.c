@@ -1,3 +1,4 @@
+#include "base/str.h"
 #include "core/content/catalogue/large_type.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/app/visit.h"
@@ -569,8 +570,24 @@ static void speak_up(struct app *app, const char *request, struct effects *effec
     }
 }
 
+/* Tells the daily totals which tile, if any, has this action. */
+static void note_tile(struct app *app, const struct action *action)
+{
+    const struct menu *menu = action->ref != NULL ? menu_of(app) : NULL;
+    for (size_t i = 0; menu != NULL && i < menu->items_len; i++) {
+        const struct menu_item *item = &menu->items[i];
+        struct action own = menu_action(app, item);
+        if (own.kind == action->kind && own.arg == action->arg && str_equal(own.ref, action->ref) &&
+            menu_item_is_shown(item, app->setup.now)) {
+            (void)str_copy(app->lasting.use.tile, sizeof app->lasting.use.tile, item->id);
+            return;
+        }
+    }
+}
+
 static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
+    note_tile(app, action);
     switch ((enum action_kind)action->kind) {
     case ACT_PRESENT:
         rider_check_in(app, effects);

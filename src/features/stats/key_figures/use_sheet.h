@@ -1,0 +1,10 @@
+/* The sheet of the Excel report that says how the kiosks were used. It has no search words. */
+#ifndef FEATURES_STATS_KEY_FIGURES_USE_SHEET_H
+#define FEATURES_STATS_KEY_FIGURES_USE_SHEET_H
+
+#include "features/stats/reports/making.h"
+
+/* Appends the sheet for the order's months. `station` is "" for all stations. */
+void use_sheet_add(struct making *making, struct store *store, const char *station);
+
+#endif

@@ -1,0 +1,16 @@
+/* 使用情况: the page that says whether the kiosks are used, and for what. It covers all stations at
+ * which the reader works, and leads to no record. */
+#ifndef HUB_WEB_USE_USE_H
+#define HUB_WEB_USE_USE_H
+
+#include "features/kiosk_use/totals.h"
+#include "hub/web/counter_private.h"
+
+/* The query may have `period`, a month such as 2027-01. */
+turn_handler use_show;
+
+/* station_card.c: writes the card of one station. */
+void use_put_station(struct html *html, const struct use_question *question,
+                     const struct use_station *use);
+
+#endif
