@@ -400,7 +400,7 @@ static void put_outsider_head(const struct turn *turn, struct html *html)
     static const struct {
         const char *path;
         enum msg label;
-    } tabs[] = {{"/figures", MSG_WEB_NAV_FIGURES}};
+    } tabs[] = {{"/figures", MSG_WEB_NAV_FIGURES}, {"/figures/use", MSG_USE_TITLE}};
     if (turn->member.role == MEMBER_WARDEN) {
         put_plain_head(html, MSG_WARDEN_HOME, ATTRIBUTES(" class=\"warden\""));
         return;

@@ -94,6 +94,7 @@ static const struct {
     {NAV_CONTENT, MSG_ERRANDS_TITLE, "/errands", may_edit, 0, NULL},
     {NAV_HOURS, MSG_HOURS_CHANGE_WEEK, "/hours", may_administer, 0, CALENDAR},
     {NAV_FIGURES, MSG_WEB_NAV_FIGURES, "/figures", may_see_figures, 0, NULL},
+    {NAV_FIGURES, MSG_USE_TITLE, "/figures/use", may_see_figures, 0, NULL},
     {NAV_ADMIN, MSG_WEB_NAV_ADMIN, "/admin", may_administer, 0, NULL},
     {NAV_SETTINGS, MSG_PROGRAMMES_SETTINGS, SETTINGS, may_edit, 0, NULL},
 };

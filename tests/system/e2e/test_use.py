@@ -12,7 +12,7 @@ import zipfile
 
 import database
 import ending
-from members import MemberTest
+from forms import FormTest
 from plain_client import Client
 from sealed import find_in_clear
 from stage import wait_until
@@ -28,7 +28,7 @@ def find_cells(page, kiosk):
     return re.findall(r"<td[^>]*>(.*?)</td>", row)
 
 
-class UseTest(MemberTest):
+class UseTest(FormTest):
     wakes = True
 
     @property
@@ -102,6 +102,11 @@ class UseTest(MemberTest):
         wait_until(lambda: self.read_open("seconds").get(self.today), "the hours to be written")
         self.wake()
 
+    def restart_hub(self):
+        self.hub.start()
+        self.pass_in_service(30)  # The kiosk waits up to so long between its tries.
+        self.kiosk.wait_handed_over()
+
     def restart_kiosk(self):
         self.kiosk.token = None
         self.kiosk.start().settled()
@@ -129,7 +134,7 @@ class UseTest(MemberTest):
         self.miss()
         self.pass_night()
 
-        self.hub.start()
+        self.restart_hub()
         wait_until(lambda: len(self.hub.report("use", what="visits")) == 3, "the days offline")
         self.assertNotIn(WORDS, self.get(PAGE))
         self.assertEqual(self.hub.report("use", what="errand"), [])
@@ -138,7 +143,7 @@ class UseTest(MemberTest):
         self.hub.stop()
         self.hub.ctl("restore", "--no-journal", backup)
         self.assertEqual(self.hub.report("use"), [])
-        self.hub.start()
+        self.restart_hub()
         self.pass_night()
 
         # The copy holds the second day as it was before the power cut, and will report it again.
@@ -183,7 +188,7 @@ class UseTest(MemberTest):
         row = [str(n) for n in (totals["visits"], 7, round(totals["seconds"] / 3600),
                                 totals["prints"], totals["missed"])]
         page = self.get(PAGE)
-        self.assertEqual(find_cells(page, "demo-1"), row + ["1 月 16 日"])
+        self.assertEqual(find_cells(page, "demo-1"), row + ["1月16日"])
         self.assertEqual(find_cells(page, "demo-2"), ["—", "0", "—", "—", "—", "—"])
         self.assertRegex(page, WORDS + "</b><small>5 人次")
         self.assertNotIn(RARE_WORDS, page)
@@ -208,9 +213,27 @@ class UseTest(MemberTest):
                                      self.get("/counter/admin"), re.DOTALL), "the warning")
         self.assertIn("天没人用", self.get(PAGE))
 
+    def check_director(self):
+        """After signing in, one click shows both answers, and a second downloads the month."""
+        self.hub.execute("INSERT INTO use_count VALUES('demo-2', 'seconds', 20830, 1, '', 3600)")
+        director = Client(self.hub.port)
+        director.sign_in(self.hub.ctl("staff", "add", "--id", "zhu", "--name", "朱", "--role",
+                                      "viewer", "--all-stations"))
+        self.assertIn(PAGE, director.get("/counter").links)
+        page = director.get(PAGE)
+        text = page.body.decode()
+        self.assertEqual(re.findall(r'data-kiosk="([^"]*)"[^\n]*用得最少', text), ["demo-2"])
+        self.assertIn(WORDS, text)
+        for link in page.links:
+            self.assertEqual(director.get(link).status, 200, link)
+        self.assertNotRegex(text, "/ledger/|/content/")
+        book = director.get(re.search(r'formaction="([^"]*)"', text)[1] + "?period=2027-01")
+        self.assertTrue(book.body.startswith(b"PK"))
+        return director
+
     def test_a_week(self):
         self.expected = collections.Counter()
-        self.hub = self.stage.start_hub()
+        self.hub = self.stage.start_hub(counter=True)
         self.manager = self.hub.ctl("staff", "add", "--id", "wang", "--name", "王", "--role",
                                     "head", "--station", "demo")
         self.kiosk = self.stage.start_kiosk()
@@ -223,6 +246,7 @@ class UseTest(MemberTest):
         self.hub.ctl("rebuild")
         self.assertEqual(sum(row["n"] for row in self.hub.report("use", what="visits")),
                          sum(n for key, n in self.expected.items() if key[1] == "visits"))
+        self.check_director()
         for words in (WORDS, RARE_WORDS):
             self.assertEqual(find_in_clear(self.stage.folder, words), [])
 

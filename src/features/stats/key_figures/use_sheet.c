@@ -71,16 +71,15 @@ static void put_things(struct making *making, const struct use_station *all, siz
     }
 }
 
-void use_sheet_add(struct making *making, struct store *store, const char *station)
+void use_sheet_add(struct making *making)
 {
     static const enum msg ways[] = {MSG_USE_WAY_KIOSK, MSG_USE_WAY_PHONE, MSG_USE_WAY_DESK};
-    const struct months months = making->order->months;
-    const struct use_question question = {store, station, months.first, months.last, making->lang};
+    const struct paper_order *order = making->order;
+    const struct use_question question = {order->store, order->station, order->months.first,
+                                          order->months.last, making->lang};
     size_t n = 0;
     const struct use_station *all = use_read(&question, making->arena, &n);
-    const char *title = making->document->title; /* The file keeps the name of its first sheet. */
     (void)making_sheet_of_months(making, MT(making, MSG_USE_SHEET));
-    making->document->title = title;
     put_kiosks(making, all, n);
     making_heading(making, MT(making, MSG_USE_WAYS), NULL);
     struct paper_table *table = begin_table(making, ways, USE_WAYS, 1);

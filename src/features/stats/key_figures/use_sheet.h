@@ -4,7 +4,7 @@
 
 #include "features/stats/reports/making.h"
 
-/* Appends the sheet for the order's months. `station` is "" for all stations. */
-void use_sheet_add(struct making *making, struct store *store, const char *station);
+/* Appends the sheet for the order's months and its station, which is "" for all. */
+void use_sheet_add(struct making *making);
 
 #endif

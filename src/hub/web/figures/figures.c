@@ -5,6 +5,7 @@
 #include "features/publishing/publication.h"
 #include "features/stats/indicators/silence.h"
 #include "features/stats/key_figures/report.h"
+#include "features/stats/key_figures/use_sheet.h"
 #include "hub/web/figures/period_menu.h"
 #include "hub/web/figures/view.h"
 #include "hub/web/frame.h"
@@ -231,6 +232,9 @@ enum counter_next figures_export(struct turn *turn)
     (void)key_report_add(&making, summary);
     const char *title = job->paper.title;
     key_report_add_services(&making, summary);
+    if (job->format == FORMAT_XLSX) {
+        use_sheet_add(&making);
+    }
     job->paper.title = title;
     if (store_failures(turn->store) != failures) {
         arena_fini(&job->paper_arena);

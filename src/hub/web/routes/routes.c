@@ -46,6 +46,7 @@
 #include "hub/web/timetable/timetable.h"
 #include "hub/web/today/today.h"
 #include "hub/web/updates/updates.h"
+#include "hub/web/use/use.h"
 #include "hub/web/warden/warden.h"
 #include "service/setup/station.h"
 
@@ -166,6 +167,7 @@ static const struct route {
 
     /* Figures */
     {"/figures", figures_show, NULL, NAV_FIGURES, 0},
+    {"/figures/use", use_show, NULL, NAV_FIGURES, 0},
     {"/figures.xlsx", figures_export, NULL, NAV_FIGURES, 0},
     {"/figures.pdf", figures_export, NULL, NAV_FIGURES, 0},
 
@@ -245,6 +247,7 @@ static const struct route viewer_routes[] = {
     {"", figures_go, NULL, NAV_NONE, 0},
     {"/", figures_go, NULL, NAV_NONE, 0},
     {"/figures", figures_show, NULL, NAV_NONE, 0},
+    {"/figures/use", use_show, NULL, NAV_NONE, 0},
     {"/figures.xlsx", figures_export, NULL, NAV_NONE, 0},
     {"/figures.pdf", figures_export, NULL, NAV_NONE, 0},
     {PAUSED_RETRY, NULL, paused_take_retry, NAV_NONE, ROUTE_NO_DRAFT},

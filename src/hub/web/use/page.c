@@ -28,7 +28,7 @@ static void put_head(struct html *html, struct months shown)
                     months_words(month, html->lang, html->arena), months_equal(month, shown));
     }
     html_write(html, "</select></span>");
-    html_button(html, (struct web_button){.label = html_say(html, MSG_TREND_SHOW)});
+    html_button(html, (struct web_button){.label = html_say(html, MSG_USE_SHOW)});
     html_button(html, (struct web_button){
                           html_say(html, MSG_TREND_DOWNLOAD), "doc", "primary",
                           .more = ATTRIBUTES(" formaction=\"" COUNTER_ROOT "/figures.xlsx\"")});
