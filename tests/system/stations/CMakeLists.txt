@@ -16,6 +16,7 @@ add_test(NAME stations_report
 set_tests_properties(stations_report PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
 yizhan_test_seconds(25 stations_report)
 yizhan_long_tests(stations_report)
+yizhan_sample(stations_report rest_stop a_director_reads_one_report_of_three_stations)
 
 add_test(NAME counter_setup_kinds
   COMMAND ${Python3_EXECUTABLE} -B ${PROJECT_SOURCE_DIR}/tests/hub/web/test_setup.py Centre Point

@@ -15,21 +15,48 @@ static void put_cell(const struct figures_page *page, const struct paper_cell *c
 
 /* Writes the cell at `column`, and returns over how many columns it reaches. */
 static size_t put_heading(struct html *html, const struct paper_table *table,
-                          const struct paper_row *row, size_t column, bool is_head)
+                          const struct paper_row *row, size_t column)
 {
     const char *text = row->cells[column].text;
     size_t span = 1;
     while (column + span < table->columns_len && row->cells[column + span].is_joined) {
         span++;
     }
-    const char *classes = column >= table->head_columns ? "right" : span > 1 ? "part" : NULL;
     if (text == NULL || text[0] == '\0') {
         html_write(html, "<td colspan=\"%d\"></td>", span);
     } else {
-        html_write(html, "<th scope=\"%s\" colspan=\"%d\"%a>%s</th>", is_head ? "col" : "row", span,
-                   html_attribute(html, "class", classes), text);
+        html_write(html, "<th scope=\"row\" colspan=\"%d\"%a>%s</th>", span,
+                   html_attribute(html, "class", span > 1 ? "part" : NULL), text);
     }
     return span;
+}
+
+static void put_row(const struct figures_page *page, const struct paper_table *table,
+                    const struct paper_row *row)
+{
+    html_write(page->html, "<tr>");
+    for (size_t i = 0; i < table->columns_len;) {
+        if (i < table->head_columns) {
+            i += put_heading(page->html, table, row, i);
+        } else {
+            put_cell(page, &row->cells[i++]);
+        }
+    }
+    html_write(page->html, "</tr>\n");
+}
+
+static void begin_table(struct html *html, const struct paper_sheet *sheet,
+                        const struct paper_row *head)
+{
+    const struct paper_table *table = &sheet->first->table;
+    size_t mark = html_mark(html);
+    for (size_t i = 0; i < table->columns_len; i++) {
+        html_write(
+            html, "%s",
+            markup_column(html, i < table->head_columns ? NULL : "right", head->cells[i].text));
+    }
+    html_table_begin(html,
+                     (struct web_table){.caption = sheet->right, .cells = html_cut(html, mark)});
 }
 
 void figures_put_sheet(const struct figures_page *page, const struct paper_sheet *sheet,
@@ -39,22 +66,17 @@ void figures_put_sheet(const struct figures_page *page, const struct paper_sheet
     const struct paper_table *table = &sheet->first->table;
     size_t n = 0;
     html_card_begin(html, (struct web_card){sheet->title, .classes = "report", .beside = beside});
-    html_write(html,
-               "<div class=\"wide\" role=\"group\" tabindex=\"0\" aria-label=\"%s\">"
-               "<table class=\"table\"><caption class=\"unseen\">%s</caption><thead>",
-               sheet->title, sheet->right);
-    for (const struct paper_row *row = table->first; row != NULL; row = row->next, n++) {
-        html_write(html, "%s<tr>", n == table->head_rows ? MARKUP("</thead><tbody>") : MARKUP(""));
-        for (size_t i = 0; i < table->columns_len;) {
-            if (n < table->head_rows || i < table->head_columns) {
-                i += put_heading(html, table, row, i, n < table->head_rows);
-            } else {
-                put_cell(page, &row->cells[i++]);
-            }
+    html_write(html, "<div class=\"wide\" role=\"group\" tabindex=\"0\" aria-label=\"%s\">",
+               sheet->title);
+    for (const struct paper_row *row = table->first; row != NULL; row = row->next) {
+        if (++n == table->head_rows) {
+            begin_table(html, sheet, row);
+        } else if (n > table->head_rows) {
+            put_row(page, table, row);
         }
-        html_write(html, "</tr>\n");
     }
-    html_write(html, "</tbody></table></div>");
+    html_table_end(html);
+    html_write(html, "</div>");
     size_t mark = html_mark(html);
     for (const struct paper_block *block = sheet->first; block != NULL; block = block->next) {
         if (block->kind == BLOCK_NOTE) {
