@@ -105,10 +105,12 @@ static bool is_urgent(const struct news_walk *w, const struct knower *one)
 static bool has_news(const struct news_walk *w, const struct knower *one)
 {
     const struct sight *known = &one->known, *page = &one->page;
+    /* While a visit is agreed, the holder waits for the visit and not for the promised day. */
+    bool is_dated = page->due[0] != '\0' && page->time[0] == '\0';
     return is_urgent(w, one) ||
            (w->has_requests &&
             (known->replies < page->replies || !str_equal(known->state, page->state) ||
-             (page->due[0] != '\0' && !str_equal(known->due, page->due))));
+             (is_dated && !str_equal(known->due, page->due))));
 }
 
 static void learn(struct knower *one)
