@@ -1,5 +1,6 @@
-/* The self-contained package keeps its copies of Debian's files in the folder `bundled` beside the
- * program, each under its usual path. No other installation has that folder. From any thread. */
+/* Finds the bundled copy of a system file. The self-contained package keeps its copies of Debian's
+ * files in the folder `bundled` beside the program, each under its usual path. No other
+ * installation has that folder. From any thread. */
 #ifndef BASE_BUNDLED_H
 #define BASE_BUNDLED_H
 

@@ -1,5 +1,5 @@
-/* What a program leaves when a fatal signal ends it. A report goes to stderr and to the end of a
- * file. It holds no data from memory, only code addresses:
+/* Writes a crash report when a fatal signal ends the program. A report goes to stderr and to the
+ * end of a file. It holds no data from memory, only code addresses:
  *
  *   crash SECONDS SIGSEGV VERSION /counter/requests
  *     BUILD_ID 0x1b2c3d yizhan-hub

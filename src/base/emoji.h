@@ -1,5 +1,6 @@
-/* The kiosk's fonts have no emoji. This decides what screens and slips draw in their place, and
- * what editors are warned of. It uses a table, because the hub has no fonts to ask. */
+/* Chooses the plain signs that screens and slips draw in place of emoji, which the kiosk's fonts
+ * lack. The same choice decides the warnings for editors. A table is used, because the hub has no
+ * fonts to ask. */
 #ifndef BASE_EMOJI_H
 #define BASE_EMOJI_H
 

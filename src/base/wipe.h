@@ -1,3 +1,4 @@
+/* Clears memory that has held secrets or personal data. */
 #ifndef BASE_WIPE_H
 #define BASE_WIPE_H
 

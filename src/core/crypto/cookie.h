@@ -1,6 +1,7 @@
-/* What the hub stores for a browser, under a random secret that only the browser's cookie holds.
- * The id and the encryption key are both derived from that secret and the hub's own key. So the
- * hub's files open nothing without the cookie, and a cookie opens nothing in a backup. */
+/* Encrypts the data that the hub stores for a browser, under a random secret that only the
+ * browser's cookie holds. The id and the encryption key are both derived from that secret and the
+ * hub's own key. So the hub's files open nothing without the cookie, and a cookie opens nothing in
+ * a backup. */
 #ifndef CORE_CRYPTO_COOKIE_H
 #define CORE_CRYPTO_COOKIE_H
 

@@ -1,5 +1,5 @@
-/* Decrypted names and phone numbers pass through Jansson, which would leave them in freed memory.
- */
+/* Makes the JSON library Jansson wipe the memory that it frees, because decrypted names and phone
+ * numbers pass through that memory. */
 #ifndef CORE_CRYPTO_JSON_WIPE_H
 #define CORE_CRYPTO_JSON_WIPE_H
 

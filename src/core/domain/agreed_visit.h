@@ -1,4 +1,5 @@
-/* Whether an agreed visit (features/requests/agreed.h) stands. Slips, texts and staff ask here. */
+/* Decides whether a visit that was agreed with a resident (features/requests/agreed.h) is still to
+ * take place. Slips, text messages and staff pages all use this rule. */
 #ifndef CORE_DOMAIN_AGREED_VISIT_H
 #define CORE_DOMAIN_AGREED_VISIT_H
 

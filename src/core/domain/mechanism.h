@@ -1,6 +1,7 @@
-/* Everything that a feature gives to the core. The registry (service/registry/features.c) lists
- * these tables, and the core reaches features only through that list. A member that a feature does
- * not need is NULL. core/store/mechanism.h describes the rows for the store. */
+/* The table of hooks and data by which a feature plugs into the core. The registry
+ * (service/registry/features.c) lists these tables, and the core reaches features only through that
+ * list. A member that a feature does not need is NULL. core/store/mechanism.h describes the rows
+ * for the store. */
 #ifndef CORE_DOMAIN_MECHANISM_H
 #define CORE_DOMAIN_MECHANISM_H
 

@@ -1,6 +1,7 @@
-/* The terms of a ticket are all that its holder must know of it. News is the difference between the
- * terms that she was last shown and the true ones. Texts, the list of people to tell, her card and
- * her page only word that difference. These functions are pure. */
+/* Compares the terms of a ticket, which are all the facts that the ticket's holder must know. News
+ * is the difference between the terms last shown to the holder and the true ones. Text messages,
+ * the list of people to tell, and the holder's card and page only word that difference. These
+ * functions are pure. */
 #ifndef CORE_DOMAIN_TERMS_H
 #define CORE_DOMAIN_TERMS_H
 

@@ -1,5 +1,6 @@
-/* A kiosk learns a new address from its hub. One that was out of touch when the address changed
- * keeps trying the former one until it scans an enrolment code. */
+/* Tracks changes of the hub's network address, to explain why a kiosk is silent. A kiosk learns a
+ * new address from its hub. A kiosk that was out of touch during the change keeps trying the former
+ * address until it scans an enrolment code. */
 #ifndef CORE_FLEET_ADDRESS_CHANGE_H
 #define CORE_FLEET_ADDRESS_CHANGE_H
 

@@ -1,7 +1,7 @@
-/* The level of a program is one number for all that kiosk and hub send each other. Neither side
- * translates for the other. If the hub is below the kiosk's level, or the kiosk is below the hub's
- * minimum, the kiosk works from a reduced feed. assets/manual/develop.md says when to raise them.
- */
+/* The protocol version, called the level: one number for all that kiosk and hub send each other.
+ * Neither side translates for the other. If the hub is below the kiosk's level, or the kiosk is
+ * below the hub's minimum, the kiosk works from a reduced feed. assets/manual/develop.md says when
+ * to raise them. */
 #ifndef CORE_FLEET_LEVEL_H
 #define CORE_FLEET_LEVEL_H
 

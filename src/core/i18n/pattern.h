@@ -1,4 +1,5 @@
-/* Fills a text that is written like a message but is not one of today's. */
+/* Fills the placeholders of a text that has the form of a message but is not in the present set of
+ * messages. */
 #ifndef CORE_I18N_PATTERN_H
 #define CORE_I18N_PATTERN_H
 

@@ -1,5 +1,5 @@
-/* What a staff page that names people needs: a record that it was read, and a title that a kiosk
- * may speak aloud. */
+/* Protects staff pages that name people, with a record of each reading and a title that a kiosk may
+ * speak aloud. */
 #ifndef CORE_PAGES_PRIVACY_H
 #define CORE_PAGES_PRIVACY_H
 

@@ -1,4 +1,5 @@
-/* The last steps of a path, which features do not see. They come in this order:
+/* The suffixes of a staff page's path that hold its filters, form state and page number, and that
+ * features do not see. They come in this order:
  *
  *     /_estate.east          a filter's choice; there may be several
  *     /_Cestate or /_S       a kiosk shows the options of a filter, or asks for words to search

@@ -1,7 +1,7 @@
-/* What the administration of accounts (core/staff/account.h) and of kiosks (core/fleet/manage.h)
- * have in common. `by` is the manager who acts on the staff web page, or NULL for the hub's
- * operator, who may do everything. Only the hub makes these ops, so no kiosk and no former badge
- * can. Their field "by" names the manager. */
+/* The parts that the administration of accounts (core/staff/account.h) and of kiosks
+ * (core/fleet/manage.h) have in common. `by` is the manager who acts on the staff web page, or NULL
+ * for the hub's operator, who may do everything. Only the hub makes these ops, so no kiosk and no
+ * former badge can. Their field "by" names the manager. */
 #ifndef CORE_STAFF_ADMINISTRATION_H
 #define CORE_STAFF_ADMINISTRATION_H
 

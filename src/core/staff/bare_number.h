@@ -1,5 +1,6 @@
-/* What a ticket's number gives at a kiosk without the token on its slip. The number is no secret:
- * it is on staff lists, on order slips and in the group chat. So by itself it changes nothing.
+/* Decides how much a person may see and do at a kiosk with a ticket's number, but without the
+ * secret token on its slip. The number is no secret: it is on staff lists, on order slips and in
+ * the group chat. So by itself it changes nothing.
  *
  *                        the number alone   with a plain code    staff who could reprint its slip
  *   ordinary booking     details            details and moves    details and moves

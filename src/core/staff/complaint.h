@@ -1,5 +1,6 @@
-/* A complaint about staff is for managers alone, and one about the station's manager is for another
- * manager of all stations, if there is one.
+/* Decides who may read and handle a complaint about staff. A complaint about staff is for managers
+ * alone, and one about the station's manager is for another manager of all stations, if there is
+ * one.
  *
  * A request is such a complaint by the ids of its answers: one is `complaint`, and none is
  * `terminal`, the kiosk. With `head` it is about the manager. Every release has stored these ids,

@@ -1,4 +1,5 @@
-/* Staff of all stations work in one station at a time. hub/web/station.h decides which one. */
+/* Helps to choose the current station for staff who belong to all stations but work in one at a
+ * time. hub/web/station.h decides which one. */
 #ifndef CORE_STAFF_STATION_CHOICE_H
 #define CORE_STAFF_STATION_CHOICE_H
 

@@ -1,6 +1,5 @@
-/* The twin of a confidential request is the ordinary one with the same title
- * (core/content/catalogue/discreet.h). A member who may not read the one must not be able to tell
- * it from the other. */
+/* Keeps staff who may not read a confidential request from telling it apart from its twin, the
+ * ordinary request with the same title (core/content/catalogue/discreet.h). */
 #ifndef CORE_STAFF_TWIN_H
 #define CORE_STAFF_TWIN_H
 

@@ -1,7 +1,8 @@
-/* Kiosks resend their ops to a restored hub in any order, so an accepted step of a request can
- * arrive before the step that it followed: "not solved" before "done", or "done" before "taken".
- * Such a step is stored without an effect, and gets its turn once the request allows it. If the
- * earlier step was lost for good, it stays so, and the list for staff names it. */
+/* Holds back a step of a request that reaches the hub before the step that it depends on. Kiosks
+ * resend their ops to a restored hub in any order, so an accepted step of a request can arrive
+ * before the step that it followed: "not solved" before "done", or "done" before "taken". Such a
+ * step is stored without an effect, and gets its turn once the request allows it. If the earlier
+ * step was lost for good, it stays so, and the list for staff names it. */
 #ifndef CORE_STORE_EARLY_MOVE_H
 #define CORE_STORE_EARLY_MOVE_H
 

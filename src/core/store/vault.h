@@ -1,4 +1,4 @@
-/* The vault: a kiosk stores nothing about households in clear.
+/* The vault encrypts a kiosk's data about households, so that the kiosk stores none in clear.
  *
  * Rows: a feature names the tables of the feed that are sealed. The kiosk encrypts their rows as
  * they arrive, under a key that it keeps in memory only and stores sealed to each member of its

@@ -1,4 +1,5 @@
-/* What the files of core/store/vault.h and the rest of the store share. */
+/* The internals of the kiosk's encrypted storage (core/store/vault.h), shared with the rest of the
+ * store. */
 #ifndef CORE_STORE_VAULT_PRIVATE_H
 #define CORE_STORE_VAULT_PRIVATE_H
 

@@ -1,5 +1,5 @@
-/* What a restore does alike on both engines. Each function returns 0, or the exit status after it
- * has printed a sentence. */
+/* The steps of restoring a backup that SQLite and PostgreSQL share. Each function returns 0, or the
+ * exit status after it has printed a sentence. */
 #ifndef CTL_BACKUPS_RESTORING_H
 #define CTL_BACKUPS_RESTORING_H
 

@@ -1,4 +1,5 @@
-/* What other commands use of yizhanctl channel. */
+/* The command yizhanctl channel, and its functions for listing and testing message channels, which
+ * other commands use too. */
 #ifndef CTL_INTEGRATIONS_CHANNEL_H
 #define CTL_INTEGRATIONS_CHANNEL_H
 

@@ -1,5 +1,5 @@
-/* What the hub assumes about dangers where the content does not say. 报警畅通 and `yizhanctl check`
- * show it, so that an editor can correct it. */
+/* Lists the hub's assumptions about dangers on which the content is silent. The page 报警畅通
+ * (alarm readiness) and `yizhanctl check` show them, so that an editor can correct them. */
 #ifndef FEATURES_ALARM_CHAIN_ASSUMED_H
 #define FEATURES_ALARM_CHAIN_ASSUMED_H
 

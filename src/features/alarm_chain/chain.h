@@ -1,5 +1,6 @@
-/* 报警畅通: whether an alarm tonight would reach a person. The answer is data in the asker's
- * language, and nothing in it is personal. Judging only reads. Hub only. */
+/* Checks whether an alarm tonight would reach a person, for the page 报警畅通 (alarm readiness).
+ * The answer is data in the asker's language, and nothing in it is personal. Judging only reads.
+ * Hub only. */
 #ifndef FEATURES_ALARM_CHAIN_CHAIN_H
 #define FEATURES_ALARM_CHAIN_CHAIN_H
 

@@ -1,4 +1,5 @@
-/* The judges of the single links. Private to this folder. */
+/* Checks each link in the chain that carries an alarm to a person, such as the rota or the phones
+ * (chain.h). Private to this folder. */
 #ifndef FEATURES_ALARM_CHAIN_LINKS_H
 #define FEATURES_ALARM_CHAIN_LINKS_H
 

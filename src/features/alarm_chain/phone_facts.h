@@ -1,4 +1,5 @@
-/* The hub's experience with its providers and with single phones. Private to this folder. */
+/* Tells whether the hub's providers can send an alarm's calls and texts, and how calls to single
+ * phones have fared. Private to this folder. */
 #ifndef FEATURES_ALARM_CHAIN_PHONE_FACTS_H
 #define FEATURES_ALARM_CHAIN_PHONE_FACTS_H
 

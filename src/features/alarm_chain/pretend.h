@@ -1,4 +1,5 @@
-/* The incident that a drill and a rehearsal give to the ladder. Private to this folder. */
+/* Makes the mock incident with which a drill or a rehearsal runs the escalation of an alarm.
+ * Private to this folder. */
 #ifndef FEATURES_ALARM_CHAIN_PRETEND_H
 #define FEATURES_ALARM_CHAIN_PRETEND_H
 

@@ -1,6 +1,7 @@
-/* A visitor who is marked as absent may have scanned at a kiosk that has not said so yet. The hub
- * therefore holds the place back until every kiosk in use at the station has synced after the
- * absence was marked. Staff can still give the place to someone who stands before them.
+/* Holds back the place of a visitor who is marked as absent, because the visitor may have scanned
+ * at a kiosk that has not reported the scan yet. The hub waits until every kiosk in use at the
+ * station has synced after the absence was marked. Staff can still give the place to someone who
+ * stands before them.
  *
  * A kiosk is in use if it is not retired and has synced within KIOSK_IN_USE_S. The hub cannot tell
  * one that is switched off from one that is offline. */

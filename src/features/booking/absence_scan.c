@@ -49,7 +49,8 @@ void absence_keep_scan(struct application *a)
     }
     due_set(a->store, SCAN_TIMER, scan.body.ticket, scan.judged_at + SCAN_KEPT_S);
     if (row.facts.state == BOOKING_MISSED) {
-        due_set(a->store, "miss", row.session, scan.judged_at); /* It runs before the other. */
+        /* The timer "miss" is due at once, so it runs before SCAN_TIMER drops the scan. */
+        due_set(a->store, "miss", row.session, scan.judged_at);
     }
 }
 

@@ -1,6 +1,7 @@
-/* A scan in time that was refused, although its party has a place now. Staff had called the session
- * off, and have since restored it, or a restore from a backup has lost the call-off. The refusal
- * stands, but the party was there, so the hub checks it in with an op of its own:
+/* Checks in visitors whose punctual scan was refused, but whose booking has a place now. Staff had
+ * called the session off, and have since restored it, or a restore from a backup has lost the
+ * call-off. The refusal stands, but the party was there, so the hub checks it in with an op of its
+ * own:
  *
  *   check_in  ticket scanned_at
  *

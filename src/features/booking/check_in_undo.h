@@ -1,4 +1,5 @@
-/* What undoing a check-in means for a booking (features/corrections/correction.h). */
+/* Checks and carries out the undoing of a booking's check-in
+ * (features/corrections/correction.h). */
 #ifndef FEATURES_BOOKING_CHECK_IN_UNDO_H
 #define FEATURES_BOOKING_CHECK_IN_UNDO_H
 

@@ -1,5 +1,6 @@
-/* A restored hub may give out a time again before a kiosk reminds it of the first holder. Both
- * bookings then keep the time on their slips, and staff have to move one of them. */
+/* Finds the appointment times within a session that are overbooked. A restored hub may give out a
+ * time again before a kiosk reminds it of the first holder. Both bookings then keep the time on
+ * their slips, and staff have to move one of them. */
 #ifndef FEATURES_BOOKING_CROWDED_TURNS_H
 #define FEATURES_BOOKING_CROWDED_TURNS_H
 

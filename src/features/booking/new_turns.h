@@ -1,5 +1,5 @@
-/* The turns that new content gives to bookings whose turn lies after the new end, or that were made
- * before their session had turns. */
+/* Assigns new turns (appointment times within a session) after a change of content, to bookings
+ * whose turn lies after the new end, or that were made before their session had turns. */
 #ifndef FEATURES_BOOKING_NEW_TURNS_H
 #define FEATURES_BOOKING_NEW_TURNS_H
 

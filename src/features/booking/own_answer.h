@@ -1,5 +1,5 @@
-/* An event may ask one question of its own, such as about allergies. The answer is optional and
- * personal, and only the list of participants shows it.
+/* Names the stored answer to the one extra question that an event may ask, such as about allergies.
+ * The answer is optional and personal, and only the list of participants shows it.
  *
  * The booking's envelope has the question in Chinese as it was asked, and the answer if there is
  * one. A booking without the question was not asked: it came from an older kiosk, at the door, or

@@ -1,5 +1,5 @@
-/* The coming bookings, and what a timetable makes of each. The hub follows new content by these
- * results, and the editor's review counts them before the content is published. */
+/* Lists the coming bookings, and works out the effect of a timetable on each. The hub follows new
+ * content by these results, and the editor's review counts them before the content is published. */
 #ifndef FEATURES_BOOKING_PROMISE_H
 #define FEATURES_BOOKING_PROMISE_H
 

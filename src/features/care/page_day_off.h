@@ -1,4 +1,5 @@
-/* What staff see of the calls on days off (task.h). An offline kiosk shows none of it. */
+/* The staff's page and reminders for care calls that fall on days off (task.h). An offline kiosk
+ * shows none of it. */
 #ifndef FEATURES_CARE_PAGE_DAY_OFF_H
 #define FEATURES_CARE_PAGE_DAY_OFF_H
 

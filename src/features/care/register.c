@@ -18,7 +18,7 @@
 struct statement {
     enum person_state state;
     instant made_at, true_at; /* An entry about an earlier day holds for the end of that day. */
-    bool is_explicit;         /* It has `says`. */
+    bool is_explicit;         /* The entry's column `says` (enum care_says) is not empty. */
 };
 
 static enum person_state read_state(const char *result, const char *says)

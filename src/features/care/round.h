@@ -1,5 +1,5 @@
-/* A grid officer's round: the residents whom she is to visit, look in on or ring today. Hub only.
- */
+/* Lists a grid officer's round: the residents whom the officer must visit, look in on or ring
+ * today. Hub only. */
 #ifndef FEATURES_CARE_ROUND_H
 #define FEATURES_CARE_ROUND_H
 

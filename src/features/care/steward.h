@@ -1,4 +1,5 @@
-/* Who has each open care file, and whether that steward is in post. Hub only. */
+/* Finds the steward (the responsible staff member) of each open care file, and whether that steward
+ * is in post. Hub only. */
 #ifndef FEATURES_CARE_STEWARD_H
 #define FEATURES_CARE_STEWARD_H
 

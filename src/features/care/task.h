@@ -1,5 +1,6 @@
-/* Who owes a resident's call or visit, and who has a task at her door. Lists, reminders, alerts and
- * rights all ask here. Nothing here changes when a missed call raises its alert. */
+/* Decides which staff member owes a resident a call or visit, and who has a task at the resident's
+ * home. Lists, reminders, alerts and rights all ask here. Nothing here changes when a missed call
+ * raises its alert. */
 #ifndef FEATURES_CARE_TASK_H
 #define FEATURES_CARE_TASK_H
 

@@ -1,4 +1,5 @@
-/* Where a resident is, and what an entry says about that. */
+/* The places where a resident in care can be, and the statements that an entry of the care file can
+ * make about them. */
 #ifndef FEATURES_CARE_WHEREABOUTS_H
 #define FEATURES_CARE_WHEREABOUTS_H
 

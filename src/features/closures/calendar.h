@@ -1,4 +1,4 @@
-/* What the closures add to the staff's calendar of hours and duties (features/rota). */
+/* Adds a station's closures to the staff's calendar of hours and duties (features/rota). */
 #ifndef FEATURES_CLOSURES_CALENDAR_H
 #define FEATURES_CLOSURES_CALENDAR_H
 

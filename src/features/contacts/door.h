@@ -1,4 +1,4 @@
-/* Which address of a request staff want to correct. */
+/* Asks staff which address in a request they want to correct. */
 #ifndef FEATURES_CONTACTS_DOOR_H
 #define FEATURES_CONTACTS_DOOR_H
 

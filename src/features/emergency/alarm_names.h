@@ -1,6 +1,8 @@
-/* A kiosk holds only the accounts of its own station, but a neighbour may answer its alarm. So an
- * alarm's replicated row carries the names of the members whom it mentions. Nor does a kiosk
- * hold a neighbour's content, so a row for a neighbour also says where the alarm's station is. */
+/* Supplies a kiosk with the staff names and station details that an alarm needs from other
+ * stations. A kiosk holds only the accounts of its own station, but a neighbour may answer its
+ * alarm. So an alarm's replicated row carries the names of the members whom it mentions. Nor does a
+ * kiosk hold a neighbour's content, so a row for a neighbour also says where the alarm's station
+ * is. */
 #ifndef FEATURES_EMERGENCY_ALARM_NAMES_H
 #define FEATURES_EMERGENCY_ALARM_NAMES_H
 

@@ -1,4 +1,5 @@
-/* The rule for an overdue alarm, for screens, which cannot read the store. */
+/* Decides whether an alarm is overdue, for screens, which cannot read the store, and whether the
+ * signer of an op has a given right. */
 #ifndef FEATURES_EMERGENCY_ALARM_TRUST_H
 #define FEATURES_EMERGENCY_ALARM_TRUST_H
 

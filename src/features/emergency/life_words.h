@@ -1,3 +1,4 @@
+/* Words the alarm that a request about danger to life raises: its kind, the event and the place. */
 #ifndef FEATURES_EMERGENCY_LIFE_WORDS_H
 #define FEATURES_EMERGENCY_LIFE_WORDS_H
 

@@ -1,6 +1,7 @@
-/* A job that needs its responsible member (features/jobs/job.h) is routine news at once, and again
- * every day. If its request is urgent, the request waits for staff again and so climbs the ladder,
- * unless the job only has to be confirmed. Hub only. */
+/* Tells staff, at once and again every day as routine news, of an outside party's job
+ * (features/jobs/job.h) that needs its responsible staff member. If its request is urgent, the
+ * request waits for staff again and so climbs the ladder, unless the job only has to be confirmed.
+ * Hub only. */
 #ifndef FEATURES_ESCALATION_JOB_BACK_H
 #define FEATURES_ESCALATION_JOB_BACK_H
 

@@ -1,3 +1,4 @@
+/* The part of an alarm's staff page that lists the people who were notified. */
 #ifndef FEATURES_ESCALATION_PAGES_H
 #define FEATURES_ESCALATION_PAGES_H
 

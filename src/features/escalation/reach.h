@@ -1,6 +1,7 @@
-/* What the hub knows about reaching staff who are not looking at a screen. Both tables are
- * replicated to the station's kiosks, so the queries work on a hub's and on a kiosk's store. A
- * kiosk without a network still has the hub's last answer, and must not promise anything by it. */
+/* The hub's record of whether staff who are not looking at a screen can be reached, and have been.
+ * Both tables are replicated to the station's kiosks, so the queries work on a hub's and on a
+ * kiosk's store. A kiosk without a network still has the hub's last answer, and must not promise
+ * anything by it. */
 #ifndef FEATURES_ESCALATION_REACH_H
 #define FEATURES_ESCALATION_REACH_H
 

@@ -1,6 +1,6 @@
-/* What a request's answers add to a message: the fixed option that makes it pressing, and where it
- * is. Only names from the content are used, so nothing that was typed is told. A building is
- * told only for a danger to life whose public alarm names it. */
+/* Summarises a request's answers for a message to staff: the fixed option that makes the request
+ * pressing, and the place. Only names from the content are used, so nothing that was typed is told.
+ * A building is told only for a danger to life whose public alarm names it. */
 #ifndef FEATURES_ESCALATION_REQUEST_GIST_H
 #define FEATURES_ESCALATION_REQUEST_GIST_H
 

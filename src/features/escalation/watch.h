@@ -1,6 +1,6 @@
-/* Finds what no op announces: a request that is due soon or overdue, a daily call that was not made
- * by its hour, care that nobody follows up, and a kiosk in trouble. It runs every few minutes, but
- * only while the hub has a channel. Hub only, in a batch. */
+/* Finds troubles that arise without a new op: a request that is due soon or overdue, a daily call
+ * that was not made by its hour, care that nobody follows up, and a kiosk in trouble. It runs every
+ * few minutes, but only while the hub has a channel. Hub only, in a batch. */
 #ifndef FEATURES_ESCALATION_WATCH_H
 #define FEATURES_ESCALATION_WATCH_H
 

@@ -1,3 +1,4 @@
+/* The SQL with which the statistics count the requests that were given to outside parties. */
 #ifndef FEATURES_MATCHING_MEASURE_SQL_H
 #define FEATURES_MATCHING_MEASURE_SQL_H
 

@@ -1,6 +1,7 @@
-/* The door of a home is encrypted, and only the sender has the key. A message about a request
- * therefore has a mark where the estate belongs, which the sender replaces. The outbox never stores
- * the estate, and nothing else of the door is read. */
+/* Puts a placeholder for a resident's housing estate into a queued message. The home's address is
+ * encrypted, and only the sender has the key. A message about a request therefore has a mark where
+ * the estate belongs, which the sender replaces. The outbox never stores the estate, and nothing
+ * else of the door is read. */
 #ifndef FEATURES_NOTIFICATIONS_ESTATE_MARK_H
 #define FEATURES_NOTIFICATIONS_ESTATE_MARK_H
 

@@ -1,4 +1,4 @@
-/* What happens to waiting messages when another database server has taken over. */
+/* Settles the waiting messages when another database server has taken over. */
 #ifndef FEATURES_NOTIFICATIONS_FAILOVER_H
 #define FEATURES_NOTIFICATIONS_FAILOVER_H
 

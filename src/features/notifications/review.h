@@ -1,5 +1,6 @@
-/* The last look at a message to a resident or a partner before it is sent. The feature that queued
- * it says whether it is still true, and whether its way and the hour suit the reader. */
+/* Checks a queued message to a resident or a partner once more just before sending. The feature
+ * that queued it says whether it is still true, and whether its way and the hour suit the
+ * reader. */
 #ifndef FEATURES_NOTIFICATIONS_REVIEW_H
 #define FEATURES_NOTIFICATIONS_REVIEW_H
 

@@ -1,4 +1,4 @@
-/* What the files of this folder share about the rows of the outbox. */
+/* The definitions about the outbox's database rows that the files of this folder share. */
 #ifndef FEATURES_NOTIFICATIONS_ROWS_H
 #define FEATURES_NOTIFICATIONS_ROWS_H
 

@@ -1,5 +1,5 @@
-/* A queued message has all that a template may say. This makes of it the variables of the one
- * template that the channel has registered. */
+/* Fills the variables of the one template that a channel has registered, from a queued message,
+ * which has all the values that any template may need. */
 #ifndef FEATURES_NOTIFICATIONS_VARIABLES_H
 #define FEATURES_NOTIFICATIONS_VARIABLES_H
 

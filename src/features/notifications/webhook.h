@@ -1,5 +1,6 @@
-/* What sets a webhook's events apart from messages to people. Its receiver recognises a repeat by
- * the id, and needs every event, so the hub tries for days, and staff can then send it again. */
+/* Retries the events of a webhook, which differ from messages to people. The receiver recognises a
+ * repeat by the id, and needs every event, so the hub tries for days, and staff can then send the
+ * event again. */
 #ifndef FEATURES_NOTIFICATIONS_WEBHOOK_H
 #define FEATURES_NOTIFICATIONS_WEBHOOK_H
 

@@ -1,6 +1,6 @@
-/* 岗位和交接: the pages on which a manager reviews changes of post, and on which staff hand over
- * chosen work. A hand-over makes one op for each row (transfer, call_back, care_steward, care_begin
- * or warden_pass), and changes nobody's rights. The paths, after "posts/":
+/* The pages 岗位和交接 (posts and hand-over), on which a manager reviews changes of post, and on
+ * which staff hand over chosen work. A hand-over makes one op for each row (transfer, call_back,
+ * care_steward, care_begin or warden_pass), and changes nobody's rights. The paths, after "posts/":
  *
  *   (none)              what waits for the manager
  *   staff               everybody who works at the station

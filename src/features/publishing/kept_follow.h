@@ -1,5 +1,6 @@
-/* The record of a stopped programme keeps what was removed (service/setup/stopping/kept.h). A stop
- * for a later day writes those pieces in advance, so they are brought up to date when it begins. */
+/* Updates the saved content of a programme when its planned stop begins. The record of a stopped
+ * programme keeps what was removed (service/setup/stopping/kept.h). A stop for a later day writes
+ * those pieces in advance, so they are brought up to date when it begins. */
 #ifndef FEATURES_PUBLISHING_KEPT_FOLLOW_H
 #define FEATURES_PUBLISHING_KEPT_FOLLOW_H
 

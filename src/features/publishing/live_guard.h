@@ -1,7 +1,7 @@
-/* Some content must stay while something depends on it: the kind of care of an open alert, the
- * letter of a queue in which people wait, and the event of an open fire alarm. Features say so with
- * `judge_load` (core/domain/mechanism.h). These functions ask them about publications. Only the hub
- * knows enough, so a kiosk never objects. */
+/* Refuses the removal of content on which something still depends: the kind of care of an open
+ * alert, the letter of a queue in which people wait, and the event of an open fire alarm. Features
+ * say so with `judge_load` (core/domain/mechanism.h). These functions ask them about publications.
+ * Only the hub knows enough, so a kiosk never objects. */
 #ifndef FEATURES_PUBLISHING_LIVE_GUARD_H
 #define FEATURES_PUBLISHING_LIVE_GUARD_H
 

@@ -1,6 +1,6 @@
-/* Decides what becomes of a publication's edits when nobody is there to decide a clash. Everything
- * that is independent of a clash or an error is applied, and edits that belong together are applied
- * together or not at all. */
+/* Decides which of a publication's edits are applied when no person is there to decide a clash.
+ * Everything that is independent of a clash or an error is applied, and edits that belong together
+ * are applied together or not at all. */
 #ifndef FEATURES_PUBLISHING_OUTCOME_H
 #define FEATURES_PUBLISHING_OUTCOME_H
 

@@ -1,5 +1,5 @@
-/* Programmes share tiles, pages and forms. These stay or return with every programme that uses
- * them, whichever publication has brought or removed them. */
+/* Keeps or restores the tiles, pages and forms that several programmes share. These stay or return
+ * with every programme that uses them, whichever publication has brought or removed them. */
 #ifndef FEATURES_PUBLISHING_SHARING_H
 #define FEATURES_PUBLISHING_SHARING_H
 

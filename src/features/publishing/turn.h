@@ -1,5 +1,5 @@
-/* Works out what a publication makes of a copy of content when it begins or ends. With a store this
- * is the real turn, in which the guards apply. Without one it is a forecast. */
+/* Applies the beginning or the end of a publication to a copy of the content. With a store this is
+ * the real turn, in which the guards apply. Without one it is a forecast. */
 #ifndef FEATURES_PUBLISHING_TURN_H
 #define FEATURES_PUBLISHING_TURN_H
 

@@ -1,4 +1,4 @@
-/* What the pages of this folder share. */
+/* The helpers that the pages of the register of residents share. */
 #ifndef FEATURES_REGISTER_PARTS_H
 #define FEATURES_REGISTER_PARTS_H
 

@@ -1,4 +1,4 @@
-/* The words that the holder of a slip adds to her open request (补一句).
+/* The words that the holder of a slip adds to an open request with 补一句 (add a remark).
  *
  *   add_words  ticket token note   `note` is always an encrypted text
  * (core/store/envelopes/typed.h). The envelope's member "note" may hold a recording. [offline] 1:

@@ -1,5 +1,6 @@
-/* Words the answers of a filed request. Its open part and its personal part both have the values in
- * `fields`. Except for the first release's, they also have `shown`: what the visitor read. */
+/* Puts the answers of a filed request into words. Its open part and its personal part both have the
+ * values in `fields`. Except for the first release's, they also have `shown`: what the visitor
+ * read. */
 #ifndef FEATURES_REQUESTS_ANSWERS_H
 #define FEATURES_REQUESTS_ANSWERS_H
 

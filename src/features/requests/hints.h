@@ -1,4 +1,5 @@
-/* What staff must know about a request beyond its answers and events. */
+/* Supplies the hints on a request's staff page: facts that staff need beyond the answers and
+ * events. */
 #ifndef FEATURES_REQUESTS_HINTS_H
 #define FEATURES_REQUESTS_HINTS_H
 

@@ -1,8 +1,8 @@
-/* Release 9652cf89 derived the contact key of a request noted on the staff web page at the wrong
- * cost, so kiosks could not find it by its phone number. These steps derive such keys again, one
- * request at a time, because a key takes tens of milliseconds. The database records how far the
- * repair has come; it continues after a restart, and is done again after an old backup is restored.
- */
+/* Repairs the keys by which kiosks find requests by phone number. Release 9652cf89 derived the
+ * contact key of a request noted on the staff web page at the wrong cost, so kiosks could not find
+ * it by its phone number. These steps derive such keys again, one request at a time, because a key
+ * takes tens of milliseconds. The database records how far the repair has come; it continues after
+ * a restart, and is done again after an old backup is restored. */
 #ifndef FEATURES_REQUESTS_JOT_REPAIR_H
 #define FEATURES_REQUESTS_JOT_REPAIR_H
 

@@ -1,4 +1,5 @@
-/* How a request's own moves settle its job (features/jobs/job.h). */
+/* Updates or ends an outside party's job (features/jobs/job.h) when the job's request changes
+ * state. */
 #ifndef FEATURES_REQUESTS_PASSED_H
 #define FEATURES_REQUESTS_PASSED_H
 

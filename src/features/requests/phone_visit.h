@@ -1,5 +1,5 @@
-/* A stranger can type anybody's door into a phone. So staff first ask the resident whether she
- * wants the visit, unless it is urgent. Hub only. */
+/* Decides whether staff must confirm a home visit that was ordered from a phone. A stranger can
+ * type anybody's address, so staff first ask the resident, unless the visit is urgent. Hub only. */
 #ifndef FEATURES_REQUESTS_PHONE_VISIT_H
 #define FEATURES_REQUESTS_PHONE_VISIT_H
 

@@ -1,5 +1,6 @@
-/* What the holder of a slip has to hear. News is computed from the present state of the slip's
- * tickets, so the same function says what to queue and whether a queued message is still true. */
+/* Works out the news that the holder of a slip must be sent. News is computed from the present
+ * state of the slip's tickets, so the same function says what to queue and whether a queued message
+ * is still true. */
 #ifndef FEATURES_RESIDENT_TEXTS_NEWS_H
 #define FEATURES_RESIDENT_TEXTS_NEWS_H
 

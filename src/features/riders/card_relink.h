@@ -1,6 +1,7 @@
-/* Hub: a card finds its errands by their contact keys, which a kiosk no longer has when it sends
- * its ops again after a restore. This recovers the keys that cannot be derived when the op arrives:
- * that of an envelope which comes in parts, and that of an errand without a phone number. */
+/* Links a rider's card to its errands again after the hub was restored from a backup. A card finds
+ * its errands by their contact keys, which a kiosk no longer has when it resends its ops. The hub
+ * recovers here the keys that cannot be derived when the op arrives: that of an envelope which
+ * comes in parts, and that of an errand without a phone number. */
 #ifndef FEATURES_RIDERS_CARD_RELINK_H
 #define FEATURES_RIDERS_CARD_RELINK_H
 

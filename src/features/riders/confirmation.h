@@ -1,5 +1,6 @@
-/* Anybody can make a card with any phone number, and a family may share one. So staff choose which
- * card is stopped, and which new card lists its errands.
+/* Lets staff confirm or stop a rider's card. Anybody can make a card with any phone number, and a
+ * family may share one. So staff choose which card is stopped, and which new card lists its
+ * errands.
  *
  *   card_confirm  card replaces by   The envelope has the old card's links (card_errands.h).
  *   card_confirm  card               A texted code has proved the number, which stops no card.

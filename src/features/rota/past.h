@@ -1,5 +1,5 @@
-/* The content holds only today's rota, so the hub keeps its earlier versions for a year. They say
- * who was on duty in a shift that is over. The rows are not derived from ops. */
+/* Keeps earlier versions of the duty rota at the hub for a year, because the content holds only
+ * today's. They say who was on duty in a shift that is over. The rows are not derived from ops. */
 #ifndef FEATURES_ROTA_PAST_H
 #define FEATURES_ROTA_PAST_H
 

@@ -1,4 +1,5 @@
-/* What those who answer a sensor's alarm, or stand near the sensor, must know first. */
+/* Tells the kind of danger behind a sensor's alarm, such as fire or gas, for responders and people
+ * nearby. */
 #ifndef FEATURES_SENSORS_DANGER_H
 #define FEATURES_SENSORS_DANGER_H
 

@@ -1,4 +1,4 @@
-/* Decides what becomes of a draft's edits when others have changed the same things. */
+/* Tracks the clashes between a draft's edits and other people's changes to the same content. */
 #ifndef FEATURES_STUDIO_CLASHES_H
 #define FEATURES_STUDIO_CLASHES_H
 

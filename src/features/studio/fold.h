@@ -1,5 +1,6 @@
-/* Updates of the shipped content are hundreds of edits, on which the manager has decided already.
- * Lists of edits show them as one row, which leads to the same page with the whole list. */
+/* Folds an update of the shipped content into one row in lists of edits. Such an update has
+ * hundreds of edits, on which the manager has decided already. The row leads to the same page with
+ * the whole list. */
 #ifndef FEATURES_STUDIO_FOLD_H
 #define FEATURES_STUDIO_FOLD_H
 

@@ -1,5 +1,5 @@
-/* What a draft does beyond the objects that it names: it may change other stations, silence an
- * alarm, or promise more than the hours allow. The review says so. */
+/* Finds the side effects of a draft of content, which the draft's review shows: a draft may change
+ * other stations, silence an alarm, or promise more than the hours allow. */
 #ifndef FEATURES_STUDIO_IMPACT_H
 #define FEATURES_STUDIO_IMPACT_H
 

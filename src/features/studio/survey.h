@@ -1,4 +1,5 @@
-/* What the files that describe a draft's impact share. Private to this folder. */
+/* The state shared by the files that describe a draft's side effects (impact.h). Private to this
+ * folder. */
 #ifndef FEATURES_STUDIO_SURVEY_H
 #define FEATURES_STUDIO_SURVEY_H
 

@@ -1,6 +1,7 @@
-/* Sessions at which people checked in, and for which nobody wrote a 活动记录. The figures count
- * them by their check-ins. A record replaces that count, and so does an imported event of the same
- * activity or its occasion on that day. A record that was dropped or skipped does not. Hub only. */
+/* Lists the sessions at which people checked in, but for which nobody wrote an activity record
+ * (活动记录). The figures count them by their check-ins. A record replaces that count, and so does
+ * an imported event of the same activity or its occasion on that day. A record that was dropped or
+ * skipped does not. Hub only. */
 #ifndef FEATURES_TEAMS_UNRECORDED_H
 #define FEATURES_TEAMS_UNRECORDED_H
 

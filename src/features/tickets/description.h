@@ -1,5 +1,6 @@
-/* What a reader is told about a request or a booking. Screens, slips and pages only lay it out.
- * These functions are pure, so an offline kiosk says the same as the hub. */
+/* Builds the description of a request or a booking for each kind of reader. Screens, slips and
+ * pages only lay the description out. These functions are pure, so an offline kiosk says the same
+ * as the hub. */
 #ifndef FEATURES_TICKETS_DESCRIPTION_H
 #define FEATURES_TICKETS_DESCRIPTION_H
 

@@ -1,4 +1,5 @@
-/* What staff are told about one request. The kiosk and the web page only lay it out. Pure. */
+/* Builds the description of one request for staff. The kiosk and the web page only lay it out.
+ * Pure. */
 #ifndef FEATURES_TICKETS_STAFF_H
 #define FEATURES_TICKETS_STAFF_H
 

@@ -1,4 +1,5 @@
-/* All that a warden is shown. Hub only; the arena receives personal data. */
+/* Gathers all the data that a warden (a building head or volunteer) is shown. Hub only; the arena
+ * receives personal data. */
 #ifndef FEATURES_WARDENS_VIEW_H
 #define FEATURES_WARDENS_VIEW_H
 

@@ -1,4 +1,5 @@
-/* A slip's code leads to the resident's page, which the cookie of a staff login does not reach. So
+/* Recognises a staff member's phone, so that a slip scanned with that phone opens the staff pages.
+ * A slip's code leads to the resident's page, which the cookie of a staff login does not reach. So
  * hub/web/front_desk/scan.js leaves a mark on a phone, and the ticket's page sends a scan from such
  * a phone to the staff pages. The mark is no secret and gives no right. */
 #ifndef HUB_FORM_STAFF_PHONE_H

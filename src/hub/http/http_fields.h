@@ -1,4 +1,4 @@
-/* What http_fields.c needs from http.c. */
+/* Gives http_fields.c access to a request's libmicrohttpd connection, which http.c holds. */
 #ifndef HUB_HTTP_HTTP_FIELDS_H
 #define HUB_HTTP_HTTP_FIELDS_H
 

@@ -1,4 +1,4 @@
-/* What an HTTP request asks of the staff web page. */
+/* Translates an HTTP request into a request for the staff web page or for one of its files. */
 #ifndef HUB_SERVE_ASKED_H
 #define HUB_SERVE_ASKED_H
 

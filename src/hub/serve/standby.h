@@ -1,5 +1,5 @@
-/* A hub on PostgreSQL that does not lead. It answers every request with "try again" until it gets
- * the lease (lib/postgres/lease.h). */
+/* Keeps a hub on PostgreSQL in standby while it is not the leader. The hub answers every request
+ * with "try again" until it gets the lease (lib/postgres/lease.h). */
 #ifndef HUB_SERVE_STANDBY_H
 #define HUB_SERVE_STANDBY_H
 

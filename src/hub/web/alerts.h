@@ -1,6 +1,6 @@
-/* What must be noticed on every staff page: alarms, visitors who call, and urgent requests. Each is
- * a line under the header. alerts.js fetches the lines again every few seconds, and makes the sound
- * and the tab's title from them. */
+/* The alerts on every staff page: alarms, visitors who call, and urgent requests. Each is a line
+ * under the header. alerts.js fetches the lines again every few seconds, and makes the sound and
+ * the tab's title from them. */
 #ifndef HUB_WEB_ALERTS_H
 #define HUB_WEB_ALERTS_H
 

@@ -1,4 +1,5 @@
-/* What the address of a ledger's page holds besides its path. Its forms hold the same. */
+/* The parameters, besides the path, in the URL of a ledger's page (a staff page that a feature
+ * supplies). The page's forms hold the same parameters. */
 #ifndef HUB_WEB_LEDGER_ADDRESS_H
 #define HUB_WEB_LEDGER_ADDRESS_H
 

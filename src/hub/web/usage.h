@@ -1,4 +1,5 @@
-/* What a station has content for, which decides the pages and cards that its staff see. */
+/* Finds the features for which a station has content, which decide the pages and cards that its
+ * staff see. */
 #ifndef HUB_WEB_USAGE_H
 #define HUB_WEB_USAGE_H
 

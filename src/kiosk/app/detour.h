@@ -1,4 +1,5 @@
-/* A claim or a comment means nothing without its posting, so every way to one leads to the wall. */
+/* Sends a visitor who wants to claim or comment on a posting to the wall of postings first, because
+ * a claim or a comment means nothing without its posting. */
 #ifndef KIOSK_APP_DETOUR_H
 #define KIOSK_APP_DETOUR_H
 

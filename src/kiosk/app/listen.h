@@ -1,7 +1,7 @@
-/* 说一说: the visitor says what she wants, and the screen `listen` searches for it. Her recording
- * and its words stay in memory while the way back leads through that screen, so that a form can
- * offer them as a voice note. Pure: commands go out as EFFECT_NOTE, and news comes in as
- * EVENT_NOTE. */
+/* The logic of the voice search 说一说 (Say it): the visitor speaks, and the screen `listen`
+ * searches for the words. The recording and its words stay in memory while the way back leads
+ * through that screen, so that a form can offer them as a voice note. Pure: commands go out as
+ * EFFECT_NOTE, and news comes in as EVENT_NOTE. */
 #ifndef KIOSK_APP_LISTEN_H
 #define KIOSK_APP_LISTEN_H
 

@@ -1,4 +1,4 @@
-/* What the kiosk remembers while staff test the machine (src/kiosk/screens/maintenance). */
+/* The state of the hardware tests that staff run on a kiosk (src/kiosk/screens/maintenance). */
 #ifndef KIOSK_APP_MACHINE_STATE_H
 #define KIOSK_APP_MACHINE_STATE_H
 

@@ -1,5 +1,5 @@
-/* Notes what a visitor finally looked for in vain, and leaves it for use_counter.h when the search
- * is over. Main thread. */
+/* Notes the final words of a visitor's failed search, and leaves them for use_counter.h when the
+ * search is over. Main thread. */
 #ifndef KIOSK_APP_MISSED_H
 #define KIOSK_APP_MISSED_H
 

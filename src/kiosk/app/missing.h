@@ -1,6 +1,7 @@
-/* A disabled button that says what is missing leads to it. Its action is ACT_MISSING, whose ref is
- * the id of a control, or what the ids of a group of controls have before a dot. The button stays
- * disabled for keys, switches and inspection. Main thread. */
+/* Leads a visitor who taps a disabled button to the missing input that the button names. The
+ * button's action is ACT_MISSING, whose ref is the id of a control, or the part before the dot in
+ * the ids of a group of controls. The button stays disabled for keys, switches and inspection. Main
+ * thread. */
 #ifndef KIOSK_APP_MISSING_H
 #define KIOSK_APP_MISSING_H
 

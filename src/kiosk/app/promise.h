@@ -1,4 +1,5 @@
-/* What the kiosk may promise about a request, by the rule of features/escalation/promise.h. */
+/* Decides whether the kiosk may promise a request's time limit, by the rule of
+ * features/escalation/promise.h. */
 #ifndef KIOSK_APP_PROMISE_H
 #define KIOSK_APP_PROMISE_H
 

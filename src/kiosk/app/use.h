@@ -1,4 +1,5 @@
-/* Whether a command from the hub would disturb somebody, or show something about them. */
+/* Tells whether the kiosk is in use, so that a remote command from the hub would disturb a visitor
+ * or reveal something about the visitor. */
 #ifndef KIOSK_APP_USE_H
 #define KIOSK_APP_USE_H
 

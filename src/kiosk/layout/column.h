@@ -1,4 +1,5 @@
-/* What column.c, which fills a column, offers to the files that choose its plan. */
+/* The functions of column.c, which fills a screen's column, for the files that choose the column's
+ * layout. */
 #ifndef KIOSK_LAYOUT_COLUMN_H
 #define KIOSK_LAYOUT_COLUMN_H
 

@@ -1,4 +1,4 @@
-/* What a list says when it is not whole. */
+/* The note and the paging rows of a list that shows only some of its rows. */
 #ifndef KIOSK_LAYOUT_MORE_H
 #define KIOSK_LAYOUT_MORE_H
 

@@ -1,4 +1,4 @@
-/* The parts that several screens show of 说一说 (kiosk/app/listen.h). */
+/* The parts of the voice search 说一说 (Say it; kiosk/app/listen.h) that several screens show. */
 #ifndef KIOSK_LAYOUT_SPOKEN_H
 #define KIOSK_LAYOUT_SPOKEN_H
 

@@ -1,4 +1,5 @@
-/* What lib/sqlite and lib/postgres implement. Nothing else includes this. */
+/* The interface of a database engine, which lib/sqlite and lib/postgres implement. Nothing else
+ * includes this. */
 #ifndef LIB_DB_ENGINE_H
 #define LIB_DB_ENGINE_H
 

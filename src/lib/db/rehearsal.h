@@ -1,5 +1,6 @@
-/* A loop that runs a statement for each row is cheap on SQLite, and slow on a server. A rehearsal
- * before that loop asks the server once for all rows, and the loop then gets the stored results:
+/* Batches the queries of a loop, to save round trips to a database server. A loop that runs a
+ * statement for each row is cheap on SQLite, and slow on a server. A rehearsal before that loop
+ * asks the server once for all rows, and the loop then gets the stored results:
  *
  *     for (struct rehearsal r = db_rehearse(db, n); rehearsal_next(&r);) {
  *         …call the functions that read row r.i, and ignore their results…

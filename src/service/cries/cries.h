@@ -1,5 +1,6 @@
-/* Has staff called when a resident has sent a text about danger to a life. The hub checks every
- * such text when it arrives, so it makes no difference where it was written, or by which release.
+/* Raises an alarm for staff when a resident has sent a text about danger to a life. The hub checks
+ * every such text when it arrives, so it makes no difference where it was written, or by which
+ * release.
  *
  * The text raises a discreet alarm (features/emergency/cry.h), unless an alarm of its ticket is
  * still waiting. A station's ladder runs for one of these alarms at a time. Of the texts whose

@@ -1,4 +1,5 @@
-/* What a form takes from a card, and what it could save on one (features/riders/card_fill.h). */
+/* Decides which details a form takes from a visitor's card, and which details the form could save
+ * on a card (features/riders/card_fill.h). */
 #ifndef SERVICE_INTENT_BY_CARD_H
 #define SERVICE_INTENT_BY_CARD_H
 

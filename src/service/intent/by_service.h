@@ -1,5 +1,5 @@
-/* A form that a service has led to keeps that service's name and fee
- * (core/store/records/filing.h). */
+/* Notes the service that led a visitor to a form, so that the request keeps the service's name and
+ * fee (core/store/records/filing.h). */
 #ifndef SERVICE_INTENT_BY_SERVICE_H
 #define SERVICE_INTENT_BY_SERVICE_H
 

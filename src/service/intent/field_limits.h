@@ -1,4 +1,4 @@
-/* What may be answered to a question of a request's form, at a kiosk and on the telephone alike. */
+/* The limits on answers in a request's form, which are the same at a kiosk and on the telephone. */
 #ifndef SERVICE_INTENT_FIELD_LIMITS_H
 #define SERVICE_INTENT_FIELD_LIMITS_H
 

@@ -1,5 +1,5 @@
-/* What residents are told of an event. Its poster and its message for chat groups both show this.
- */
+/* Builds the announcement of an event for residents, which the event's poster and its message for
+ * chat groups both show. */
 #ifndef SERVICE_PUBLIC_ANNOUNCEMENT_H
 #define SERVICE_PUBLIC_ANNOUNCEMENT_H
 

@@ -1,4 +1,5 @@
-/* Decides what it means when a form that makes a ticket is sent again with the same answers.
+/* Decides whether a form that is sent again with the same answers repeats the last attempt or asks
+ * for a new ticket.
  *
  * While the ticket of its last attempt holds, the form leads to that ticket. If that attempt was
  * refused or its ticket has ended, the visitor wants a new one. Each attempt has its own seed,

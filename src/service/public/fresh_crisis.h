@@ -1,5 +1,6 @@
-/* A phone that has just sent words of a crisis gets help on the ticket's page. The words are
- * checked anew, so neither the address nor the database needs a mark. */
+/* Decides whether a ticket's page offers help because the resident has just sent words of a crisis
+ * from a phone. The words are checked anew, so neither the address nor the database needs a
+ * mark. */
 #ifndef SERVICE_PUBLIC_FRESH_CRISIS_H
 #define SERVICE_PUBLIC_FRESH_CRISIS_H
 

@@ -1,4 +1,4 @@
-/* A search without an answer shows few of its hits. */
+/* Chooses how many weak hits to show when a search has found no answer. */
 #ifndef SERVICE_SEARCH_RELATED_H
 #define SERVICE_SEARCH_RELATED_H
 

@@ -61,9 +61,10 @@ static bool may_be_emergency(const struct search_question *question, const struc
     return false;
 }
 
-/* The index has the content of all days. What is over is not found, and if nothing else fits
- * nearly as well, the station lacks it. A running notice whose title has the whole text is an
- * answer, whatever the station lacks. */
+/* Adjusts the scores for the date, because the index also holds items that are not on offer now.
+ * Such items score 0. If no current item fits nearly as well, their best score goes to the entry
+ * `lacking`, which says that the station has no such offer. A running notice whose title contains
+ * the whole typed text counts as an answer, and clears the score of `lacking`. */
 static const float *weigh_days(const struct search_index *index,
                                const struct search_question *question, const struct span *whole,
                                const float *scores, struct arena *arena)

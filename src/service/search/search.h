@@ -38,7 +38,7 @@ struct search_question {
     const char *station;
     enum lang lang; /* of the screen; words of the other language count a little less */
     const char *typed;
-    instant now; /* What is not on offer then is left out. With 0, nothing is. */
+    instant now; /* Items that are not on offer at this time are left out. 0 keeps all items. */
 };
 
 struct search;

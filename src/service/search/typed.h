@@ -1,5 +1,6 @@
-/* What was typed, and every symbol that a part of it may stand for. A position counts letters and
- * characters, not spaces; a set of positions is a bit mask. Private to this folder. */
+/* The typed text of a search, with every symbol of the index that a part of the text may stand for.
+ * A position counts letters and characters, not spaces; a set of positions is a bit mask. Private
+ * to this folder. */
 #ifndef SERVICE_SEARCH_TYPED_H
 #define SERVICE_SEARCH_TYPED_H
 

@@ -1,4 +1,4 @@
-/* What one resident has had to do with the station.
+/* Lists one resident's requests, bookings, loans and care visits at the station.
  *
  * Tickets name no resident, so they are found by the phone number in the register, and only until
  * their personal data is erased. Families share numbers, so the name on a ticket is compared with

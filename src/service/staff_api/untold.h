@@ -1,6 +1,5 @@
-/* 要通知的人: the question “concerned” of service/staff_api/desk.h, and the sentences that staff
- * say.
- */
+/* The list 要通知的人 (people to notify): the answer to the query “concerned” of
+ * service/staff_api/desk.h, and the sentences that staff say to those people. */
 #ifndef SERVICE_STAFF_API_UNTOLD_H
 #define SERVICE_STAFF_API_UNTOLD_H
 

@@ -1,5 +1,5 @@
-/* Content names staff, and goes on naming them after their accounts have ended or their posts
- * have changed. These rules find such places, so that nobody is sent to a person who has left. */
+/* Finds the places where content still names staff whose accounts have ended or whose posts have
+ * changed, so that nobody is sent to a person who has left. */
 #ifndef CORE_CONTENT_CATALOGUE_DEPARTED_H
 #define CORE_CONTENT_CATALOGUE_DEPARTED_H
 

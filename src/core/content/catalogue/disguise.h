@@ -1,4 +1,5 @@
-/* A service is as confidential as the form or event that it opens. */
+/* Finds the neutral title that hides the subject of a confidential service. A service is as
+ * confidential as the form or event that it opens. */
 #ifndef CORE_CONTENT_CATALOGUE_DISGUISE_H
 #define CORE_CONTENT_CATALOGUE_DISGUISE_H
 

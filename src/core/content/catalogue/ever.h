@@ -1,4 +1,5 @@
-/* Lists for records, which may name retired objects. These follow the objects in force. */
+/* Lists the content's current objects followed by its retired ones, because records may name
+ * either. */
 #ifndef CORE_CONTENT_CATALOGUE_EVER_H
 #define CORE_CONTENT_CATALOGUE_EVER_H
 

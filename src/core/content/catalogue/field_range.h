@@ -1,4 +1,5 @@
-/* How long or large the answer to a question of a form may be, and what it tells. */
+/* The limits on the length or size of an answer in a form, and the information that the answer
+ * gives. */
 #ifndef CORE_CONTENT_CATALOGUE_FIELD_RANGE_H
 #define CORE_CONTENT_CATALOGUE_FIELD_RANGE_H
 

@@ -1,5 +1,6 @@
-/* An editor can type another name over an option, or remove it. A request keeps the name that the
- * visitor read, which its filing has in `shown`. */
+/* Finds the name that a form's option had when a visitor chose it. An editor can later rename or
+ * remove the option. A request keeps the name that the visitor read, which its filing has in
+ * `shown`. */
 #ifndef CORE_CONTENT_CATALOGUE_FILED_OPTION_H
 #define CORE_CONTENT_CATALOGUE_FILED_OPTION_H
 

@@ -1,4 +1,5 @@
-/* Until a grid names its worker, the catalogue gives the station's name and hours instead. */
+/* Tells whether the content names the worker of a grid (a part of the neighbourhood). Until a
+ * worker is named, the catalogue gives the station's name and hours instead. */
 #ifndef CORE_CONTENT_CATALOGUE_GRID_WORKER_H
 #define CORE_CONTENT_CATALOGUE_GRID_WORKER_H
 

@@ -1,5 +1,6 @@
-/* Groups of things for visitors. A category holds each thing that names it under `category` or
- * `also_in`. A tile is a group of its own if it names things under `holds`. */
+/* Groups the services, forms, events and other offers that visitors browse. A category holds each
+ * thing that names it under `category` or `also_in`. A tile is a group of its own if it names
+ * things under `holds`. */
 #ifndef CORE_CONTENT_CATALOGUE_GROUPS_H
 #define CORE_CONTENT_CATALOGUE_GROUPS_H
 

@@ -1,5 +1,5 @@
-/* What content means where it lacks a key that later releases have added. A station keeps its own
- * content when it upgrades, and its safety must not wait for an editor. */
+/* Infers the values of keys that later releases have added and that older content lacks. A station
+ * keeps its own content when it upgrades, and its safety must not wait for an editor. */
 #ifndef CORE_CONTENT_CATALOGUE_INFERRED_H
 #define CORE_CONTENT_CATALOGUE_INFERRED_H
 

@@ -1,4 +1,4 @@
-/* In large type, a home screen with many tiles has two pages. */
+/* Splits the tiles of a crowded home screen into two pages when the type is large. */
 #ifndef CORE_CONTENT_CATALOGUE_LARGE_TYPE_H
 #define CORE_CONTENT_CATALOGUE_LARGE_TYPE_H
 

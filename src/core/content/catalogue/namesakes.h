@@ -1,4 +1,5 @@
-/* A list or a search shows one offer only once, even if the content has two objects for it. */
+/* Recognises two content objects that stand for the same offer, so that a list or a search shows
+ * the offer only once. */
 #ifndef CORE_CONTENT_CATALOGUE_NAMESAKES_H
 #define CORE_CONTENT_CATALOGUE_NAMESAKES_H
 

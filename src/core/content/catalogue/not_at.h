@@ -1,4 +1,4 @@
-/* Which stations do without each shared form. */
+/* Works out which stations do not offer each of the forms that stations share. */
 #ifndef CORE_CONTENT_CATALOGUE_NOT_AT_H
 #define CORE_CONTENT_CATALOGUE_NOT_AT_H
 

@@ -1,4 +1,5 @@
-/* Facts about a whole station that its kiosk and its phone pages must tell alike. */
+/* Answers questions about a station's current offers, so that its kiosk and its phone pages
+ * agree. */
 #ifndef CORE_CONTENT_CATALOGUE_ON_OFFER_H
 #define CORE_CONTENT_CATALOGUE_ON_OFFER_H
 

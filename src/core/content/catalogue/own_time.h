@@ -1,4 +1,4 @@
-/* The time at which a booking's holder is to come. Every page, slip and list takes it from here. */
+/* Works out the time at which a booking's holder should arrive, for every page, slip and list. */
 #ifndef CORE_CONTENT_CATALOGUE_OWN_TIME_H
 #define CORE_CONTENT_CATALOGUE_OWN_TIME_H
 

@@ -1,4 +1,4 @@
-/* What a feature adds to the catalogue: how its objects are read, and how the search finds them. */
+/* The hooks by which a feature adds its kinds of object to the catalogue and to the search. */
 #ifndef CORE_CONTENT_CATALOGUE_PART_H
 #define CORE_CONTENT_CATALOGUE_PART_H
 

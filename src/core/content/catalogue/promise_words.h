@@ -1,6 +1,6 @@
-/* The words of a form's promise. Content writes a promise in working days or hours, but a station
- * counts it in staffed ones, and says so wherever the two differ. The written text is hidden here,
- * so that no page can show it without its station. */
+/* Puts into words the time limit that a request form promises. Content writes a promise in working
+ * days or hours, but a station counts it in staffed ones, and says so wherever the two differ. The
+ * written text is hidden here, so that no page can show it without its station. */
 #ifndef CORE_CONTENT_CATALOGUE_PROMISE_WORDS_H
 #define CORE_CONTENT_CATALOGUE_PROMISE_WORDS_H
 

@@ -1,4 +1,4 @@
-/* What of a catalogue can be found, and by which texts. */
+/* Lists the catalogue's searchable items, each with the texts by which a search finds it. */
 #ifndef CORE_CONTENT_CATALOGUE_SEARCH_ITEMS_H
 #define CORE_CONTENT_CATALOGUE_SEARCH_ITEMS_H
 

@@ -1,5 +1,5 @@
-/* Warns of what a station's week cannot keep: promises in plain hours, and events behind a shut
- * door. */
+/* Warns of content that a station's weekly hours cannot honour: time limits promised in plain
+ * hours, and events while the door is shut. */
 #ifndef CORE_CONTENT_CATALOGUE_UNKEPT_H
 #define CORE_CONTENT_CATALOGUE_UNKEPT_H
 

@@ -1,4 +1,5 @@
-/* A station's `week` as its row has it. With a week, the row's `hours` and `desk` are not used. */
+/* Reads and writes a station's weekly hours (`week`) as the JSON of the station's content row. With
+ * a week, the row's `hours` and `desk` are not used. */
 #ifndef CORE_CONTENT_CATALOGUE_WEEK_JSON_H
 #define CORE_CONTENT_CATALOGUE_WEEK_JSON_H
 

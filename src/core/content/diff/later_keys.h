@@ -1,5 +1,6 @@
-/* Hubs up to release 0.8 withheld the newer keys of content from older kiosks. An edit that such a
- * kiosk has stored describes an object without them, and must still fit (edit.c). */
+/* Removes newer keys from a content object, to match the object as an older kiosk saw it. Hubs up
+ * to release 0.8 withheld the newer keys of content from older kiosks. An edit that such a kiosk
+ * has stored describes an object without them, and must still fit (edit.c). */
 #ifndef CORE_CONTENT_DIFF_LATER_KEYS_H
 #define CORE_CONTENT_DIFF_LATER_KEYS_H
 

@@ -1,6 +1,7 @@
-/* Publications never make an object less private: it stays confidential, an answer keeps its class
- * or gets a stricter one, and new free text and new doors are personal. Only loading files can lift
- * any of this. The *marks* of an object record how private its parts are, as a JSON object. */
+/* Checks that a publication of content makes no object less private: a confidential object stays
+ * so, an answer keeps its privacy class or gets a stricter one, and new free text and new home
+ * addresses are personal. Only loading files can lift any of this. The *marks* of an object record
+ * how private its parts are, as a JSON object. */
 #ifndef CORE_CONTENT_DIFF_PRIVACY_H
 #define CORE_CONTENT_DIFF_PRIVACY_H
 

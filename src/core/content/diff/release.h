@@ -1,6 +1,6 @@
-/* When an object is retired, the things that exist only to lead to it go with it: its tiles, its
- * moved sessions, notices of its sessions alone, search words and links of pages. Anything else
- * that refers to it needs a person's decision, and remains an error. */
+/* Removes the things that exist only to lead to a content object when that object is retired: its
+ * tiles, its moved sessions, notices of its sessions alone, search words and links of pages.
+ * Anything else that refers to it needs a person's decision, and remains an error. */
 #ifndef CORE_CONTENT_DIFF_RELEASE_H
 #define CORE_CONTENT_DIFF_RELEASE_H
 

@@ -1,4 +1,4 @@
-/* A station's `week` in a content file. */
+/* Reads and writes a station's weekly hours (`week`) in a content file. */
 #ifndef CORE_CONTENT_LOAD_WEEK_H
 #define CORE_CONTENT_LOAD_WEEK_H
 

@@ -1,5 +1,6 @@
-/* The feed keeps each row as it was written, but a new release may give it more fields. After an
- * upgrade, the hub therefore writes the rows again, and kiosks get those that have changed. */
+/* Rewrites the feed (the rows that the hub sends to kiosks) after an upgrade. The feed keeps each
+ * row as it was written, but a new release may add fields. Kiosks get the rows that have
+ * changed. */
 #ifndef CORE_STORE_DATABASE_FEED_RENEWAL_H
 #define CORE_STORE_DATABASE_FEED_RENEWAL_H
 

@@ -1,5 +1,5 @@
-/* An erased envelope has two more copies: at the kiosk that made it, and in the old pages of each
- * database's write-ahead log. This module removes both. */
+/* Removes the two remaining copies of an erased envelope (a record's encrypted personal data): at
+ * the kiosk that made the envelope, and in the old pages of each database's write-ahead log. */
 #ifndef CORE_STORE_ENVELOPES_ERASURE_H
 #define CORE_STORE_ENVELOPES_ERASURE_H
 

@@ -1,6 +1,6 @@
-/* What the store itself does to the index of the staff's search
- * (features/record_search/index.h). It only drops blocks, which needs no key, so an erasure reaches
- * the index in the same transaction, whichever program makes it. */
+/* Drops outdated blocks from the index of the staff's search (features/record_search/index.h).
+ * Dropping needs no key, so an erasure reaches the index in the same transaction, whichever program
+ * erases. */
 #ifndef CORE_STORE_ENVELOPES_SEARCH_BLOCK_H
 #define CORE_STORE_ENVELOPES_SEARCH_BLOCK_H
 

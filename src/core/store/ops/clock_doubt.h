@@ -1,6 +1,6 @@
-/* The hub doubts its clock after a leap of more than 30 days. Whatever cannot be undone then waits,
- * such as erasing and marking visitors absent. The doubt ends when the clock is set back, or when
- * network time, a kiosk's own clock or a manager confirms the date. due.c has the functions. */
+/* Postpones irreversible work, such as erasing and marking visitors absent, after the hub's clock
+ * has leapt by more than 30 days. This doubt ends when the clock is set back, or when network time,
+ * a kiosk's own clock or a manager confirms the date. due.c has the functions. */
 #ifndef CORE_STORE_OPS_CLOCK_DOUBT_H
 #define CORE_STORE_OPS_CLOCK_DOUBT_H
 

@@ -1,4 +1,4 @@
-/* What a request's filing says that it is about.
+/* Reads the subject of a request from the data with which the request was filed.
  *
  * A request that answers a posting, such as the claim of a wish, shows that posting's words among
  * its answers. Its op does not hold them, because staff may have to erase them. */

@@ -1,6 +1,6 @@
-/* Hub: what the holder of each ticket knows, beside the ticket's true terms (core/domain/terms.h).
- * features/news/showings.c keeps both up to date. A rebuild neither clears nor writes this record,
- * and no verdict or derived row reads it. */
+/* The hub's record of the facts that each ticket's holder was last told, beside the true facts (the
+ * terms of core/domain/terms.h). features/news/showings.c keeps both up to date. A rebuild neither
+ * clears nor writes this record, and no verdict or derived row reads it. */
 #ifndef CORE_STORE_RECORDS_HEARD_H
 #define CORE_STORE_RECORDS_HEARD_H
 

@@ -1,5 +1,6 @@
-/* What was promised for a request stays promised when the content changes. Hub and kiosks keep each
- * urgency that a change replaces, and a request is read with the one that its resident saw. */
+/* Preserves the time limit that was promised for a request when the content changes later. Hub and
+ * kiosks keep each urgency that a change replaces, and a request is read with the one that its
+ * resident saw. */
 #ifndef CORE_STORE_RECORDS_PROMISED_H
 #define CORE_STORE_RECORDS_PROMISED_H
 

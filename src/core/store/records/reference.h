@@ -1,6 +1,7 @@
-/* What a change of the content would leave dangling. Each feature lists how its live records refer
- * to the content: staff to a grid, a loan to its item, a due time to a working day. A reference
- * dangles if the catalogue before the change has its target and the one after it does not. */
+/* Finds the records whose references a change of the content would leave dangling. Each feature
+ * lists how its live records refer to the content: staff to a grid, a loan to its item, a due time
+ * to a working day. A reference dangles if the catalogue before the change has its target and the
+ * one after it does not. */
 #ifndef CORE_STORE_RECORDS_REFERENCE_H
 #define CORE_STORE_RECORDS_REFERENCE_H
 

@@ -1,4 +1,5 @@
-/* A slip that a kiosk printed offline, and that the hub then refused, has no record but its op. */
+/* Finds why the hub refused a slip that a kiosk printed offline. Such a slip has no record but its
+ * op. */
 #ifndef CORE_STORE_RECORDS_TICKET_REFUSAL_H
 #define CORE_STORE_RECORDS_TICKET_REFUSAL_H
 

@@ -1,5 +1,6 @@
-/* What a repaired kiosk tells its hub, and what the hub keeps of it for staff. The kiosk repeats
- * the report in each session for 30 days, so that it also reaches a hub that was restored. */
+/* The report that a kiosk sends after repairing its database, and that the hub keeps for staff. The
+ * kiosk repeats the report in each session for 30 days, so that it also reaches a hub that was
+ * restored. */
 #ifndef CORE_STORE_REPAIR_REPAIR_REPORT_H
 #define CORE_STORE_REPAIR_REPAIR_REPORT_H
 

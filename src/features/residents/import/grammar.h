@@ -1,6 +1,7 @@
-/* The forms that a harmless text can have. Each function says yes only if it can account for every
- * character, so a word that is missing from a list costs a remark and never hides anything. A
- * `word` is a text as sheet_word gives it. */
+/* Recognises the texts in an imported sheet of residents that are harmless, because they consist of
+ * known words. Each function says yes only if it can account for every character, so a word that is
+ * missing from a list costs a remark and never hides anything. A `word` is a text as sheet_word
+ * gives it. */
 #ifndef FEATURES_RESIDENTS_IMPORT_GRAMMAR_H
 #define FEATURES_RESIDENTS_IMPORT_GRAMMAR_H
 

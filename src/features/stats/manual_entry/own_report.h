@@ -1,5 +1,5 @@
-/* The hub's own reports can be imported. Unlike an office's table, they can repeat a figure, and
- * their totals include what lies in no grid. */
+/* Recognises the hub's own reports when they are imported, so that no figure counts twice. Unlike
+ * an office's table, they can repeat a figure, and their totals include what lies in no grid. */
 #ifndef FEATURES_STATS_MANUAL_ENTRY_OWN_REPORT_H
 #define FEATURES_STATS_MANUAL_ENTRY_OWN_REPORT_H
 

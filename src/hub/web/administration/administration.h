@@ -1,5 +1,5 @@
-/* 人员和设备: the pages on which a manager administers staff and kiosks, and reads the log. The
- * rules are in core/staff/account.h and core/fleet/manage.h. */
+/* The pages 人员和设备 (staff and devices), on which a manager administers staff and kiosks, and
+ * reads the log. The rules are in core/staff/account.h and core/fleet/manage.h. */
 #ifndef HUB_WEB_ADMINISTRATION_ADMINISTRATION_H
 #define HUB_WEB_ADMINISTRATION_ADMINISTRATION_H
 

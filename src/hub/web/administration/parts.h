@@ -1,4 +1,4 @@
-/* What the pages of this folder share. */
+/* The helpers shared by the pages that administer staff and kiosks. */
 #ifndef HUB_WEB_ADMINISTRATION_PARTS_H
 #define HUB_WEB_ADMINISTRATION_PARTS_H
 

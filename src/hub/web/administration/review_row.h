@@ -1,4 +1,5 @@
-/* The rows that lead a manager from 今天 to the review of posts. */
+/* The rows that lead a manager from the start page 今天 (Today) to the review of staff's changed
+ * posts. */
 #ifndef HUB_WEB_ADMINISTRATION_REVIEW_ROW_H
 #define HUB_WEB_ADMINISTRATION_REVIEW_ROW_H
 

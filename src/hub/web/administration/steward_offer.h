@@ -1,5 +1,5 @@
-/* Offers to name an officer on 谁是我的网格员. An account's name is not public until a manager
- * publishes it. */
+/* Offers to name an officer on the residents' page 谁是我的网格员 (Who is my grid officer?). An
+ * account's name is not public until a manager publishes it. */
 #ifndef HUB_WEB_ADMINISTRATION_STEWARD_OFFER_H
 #define HUB_WEB_ADMINISTRATION_STEWARD_OFFER_H
 

@@ -1,4 +1,5 @@
-/* 报警畅通: the page that shows features/alarm_chain/chain.h, and the forms of a drill. */
+/* The page 报警畅通 (alarm readiness), which shows whether an alarm would reach a person
+ * (features/alarm_chain/chain.h), and the forms of a drill. */
 #ifndef HUB_WEB_ALARM_CHAIN_ALARM_CHAIN_H
 #define HUB_WEB_ALARM_CHAIN_ALARM_CHAIN_H
 

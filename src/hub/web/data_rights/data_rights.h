@@ -1,4 +1,5 @@
-/* 查阅和删除: a manager copies or erases what is held about one person (features/data_rights). */
+/* The pages 查阅和删除 (access and erasure), on which a manager copies or erases the data held
+ * about one person (features/data_rights). */
 #ifndef HUB_WEB_DATA_RIGHTS_DATA_RIGHTS_H
 #define HUB_WEB_DATA_RIGHTS_DATA_RIGHTS_H
 

@@ -1,4 +1,4 @@
-/* Shared by the files of this folder. */
+/* The state and helpers shared by the pages that copy or erase one person's data. */
 #ifndef HUB_WEB_DATA_RIGHTS_PARTS_H
 #define HUB_WEB_DATA_RIGHTS_PARTS_H
 

@@ -1,5 +1,6 @@
-/* A sheet is one object while it is being edited. The files of this folder walk the table of
- * content keys to fill its fields, to write them as HTML, and to turn them into an object again. */
+/* The state of one content object while it is being edited, called a sheet. The files of this
+ * folder walk the table of content keys to fill its fields, to write them as HTML, and to turn them
+ * into an object again. */
 #ifndef HUB_WEB_EDITOR_SHEET_H
 #define HUB_WEB_EDITOR_SHEET_H
 

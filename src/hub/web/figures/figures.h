@@ -1,5 +1,6 @@
-/* 数据和报表: the report of a station or of the street, as a page and as a file, with the trends of
- * the key figures. features/stats/key_figures has the numbers and the right to see them. */
+/* The page 数据和报表 (figures and reports): the report of a station or of the street (the
+ * sub-district), also as a file, with the trends of the key figures. features/stats/key_figures has
+ * the numbers and the right to see them. */
 #ifndef HUB_WEB_FIGURES_FIGURES_H
 #define HUB_WEB_FIGURES_FIGURES_H
 

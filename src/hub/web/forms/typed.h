@@ -1,7 +1,6 @@
-/* What was typed into a search, as it appears in an address. Addresses stay in the browser's
- * history and in the logs of proxies, so the words are encrypted under the login's cookie. Such an
- * address works in every tab and after the back button, and opens nothing once the login has ended.
- */
+/* Encrypts the typed words of a search for use in a URL. Addresses stay in the browser's history
+ * and in the logs of proxies, so the words are encrypted under the login's cookie. Such an address
+ * works in every tab and after the back button, and opens nothing once the login has ended. */
 #ifndef HUB_WEB_FORMS_TYPED_H
 #define HUB_WEB_FORMS_TYPED_H
 

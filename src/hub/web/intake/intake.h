@@ -1,5 +1,5 @@
-/* 记一笔: staff file a request or book a session for a caller. The handlers named
- * "answer" both show a form and take it. */
+/* The pages 记一笔 (make a note), on which staff file a request or book a session for a caller. The
+ * handlers named "answer" both show a form and take it. */
 #ifndef HUB_WEB_INTAKE_INTAKE_H
 #define HUB_WEB_INTAKE_INTAKE_H
 

@@ -1,4 +1,5 @@
-/* 借还和物资: lending and taking back at the PC, the stock, and labels.
+/* The pages 借还和物资 (loans and supplies): lending and taking back at the PC, the stock, and
+ * labels.
  *
  *     /shelf           the scan field, the loans and the stock. ?code= or ?group= opens an item.
  *     /shelf/count     counting the stock

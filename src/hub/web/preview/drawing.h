@@ -1,6 +1,6 @@
-/* Drawing a preview may take seconds, and a member's requests run one after another. So a handler
- * only orders the preview. Its answer is completed later, while the member's other requests go on.
- */
+/* Draws a preview of a kiosk screen after the handler that ordered the preview has returned.
+ * Drawing may take seconds, and a member's requests run one after another. So the answer is
+ * completed later, while the member's other requests go on. */
 #ifndef HUB_WEB_PREVIEW_DRAWING_H
 #define HUB_WEB_PREVIEW_DRAWING_H
 

@@ -1,4 +1,4 @@
-/* What the address of the list of requests chooses: the tab, the filters and the page.
+/* The URL parameters of the list of requests: the tab, the filters and the page.
  *
  *   view   a word of service/staff_api/requests/request_list.h
  *   grid   kind   who      ids; also station, for a member of all stations

@@ -1,4 +1,4 @@
-/* What the pages of this folder share. */
+/* The helpers shared by the staff pages about residents. */
 #ifndef HUB_WEB_RESIDENTS_PARTS_H
 #define HUB_WEB_RESIDENTS_PARTS_H
 

@@ -1,4 +1,4 @@
-/* The table of the staff web page's addresses, for whoever wants to try each of them. */
+/* Lists the addresses of the staff web page, so that a caller can try each of them. */
 #ifndef HUB_WEB_ROUTES_ROUTES_H
 #define HUB_WEB_ROUTES_ROUTES_H
 

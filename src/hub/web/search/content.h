@@ -1,4 +1,5 @@
-/* What the search finds besides records: the station's content and ready-made programmes. */
+/* The results of the staff's search other than records: the station's content and ready-made
+ * programmes. */
 #ifndef HUB_WEB_SEARCH_CONTENT_H
 #define HUB_WEB_SEARCH_CONTENT_H
 

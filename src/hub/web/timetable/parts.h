@@ -1,4 +1,4 @@
-/* What the files of this folder share. */
+/* The definitions shared by the files of the staff's list of sessions. */
 #ifndef HUB_WEB_TIMETABLE_PARTS_H
 #define HUB_WEB_TIMETABLE_PARTS_H
 

@@ -1,5 +1,5 @@
-/* 活动和预约: the list of sessions. Moving one, calling it off and telling its people open in its
- * row. */
+/* The page 活动和预约 (activities and bookings), which lists the sessions. The forms for moving a
+ * session, calling it off and telling its participants open in the session's row. */
 #ifndef HUB_WEB_TIMETABLE_TIMETABLE_H
 #define HUB_WEB_TIMETABLE_TIMETABLE_H
 

@@ -1,4 +1,4 @@
-/* 今天, the start page: what needs a person now. */
+/* The staff's start page 今天 (Today), which lists the work that needs attention now. */
 #ifndef HUB_WEB_TODAY_TODAY_H
 #define HUB_WEB_TODAY_TODAY_H
 

@@ -1,5 +1,5 @@
-/* 使用情况: the page that says whether the kiosks are used, and for what. It covers all stations at
- * which the reader works, and leads to no record. */
+/* The page 使用情况 (usage), which says whether the kiosks are used, and for what. It covers all
+ * stations at which the reader works, and leads to no record. */
 #ifndef HUB_WEB_USE_USE_H
 #define HUB_WEB_USE_USE_H
 

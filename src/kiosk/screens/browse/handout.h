@@ -1,4 +1,4 @@
-/* What a visitor takes away of an information page or a notice, on paper or on a phone. */
+/* The copy of an information page or a notice that a visitor takes away, on paper or on a phone. */
 #ifndef KIOSK_SCREENS_BROWSE_HANDOUT_H
 #define KIOSK_SCREENS_BROWSE_HANDOUT_H
 

@@ -1,4 +1,4 @@
-/* 紧急求助: the screen on which a visitor raises an alarm and reads what is known about it. */
+/* The screen 紧急求助 (emergency help), on which a visitor raises an alarm and reads its status. */
 #ifndef KIOSK_SCREENS_EMERGENCY_SOS_H
 #define KIOSK_SCREENS_EMERGENCY_SOS_H
 

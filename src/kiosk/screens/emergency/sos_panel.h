@@ -1,6 +1,6 @@
-/* What a person in trouble must be able to read at a glance: one message, the emergency numbers,
- * the duty phone and the address to give. The panel never has a second page. It takes the
- * largest type in which everything fits. */
+/* The emergency panel, which a person in trouble must be able to read at a glance: one message, the
+ * emergency numbers, the duty phone and the address to give. The panel never has a second page. It
+ * takes the largest type in which everything fits. */
 #ifndef KIOSK_SCREENS_EMERGENCY_SOS_PANEL_H
 #define KIOSK_SCREENS_EMERGENCY_SOS_PANEL_H
 

@@ -1,4 +1,5 @@
-/* The row on the home screen in which visitors say who they are (我是). */
+/* The row 我是 (I am) on the home screen, in which visitors choose the group that they belong
+ * to. */
 #ifndef KIOSK_SCREENS_HOME_AUDIENCE_H
 #define KIOSK_SCREENS_HOME_AUDIENCE_H
 

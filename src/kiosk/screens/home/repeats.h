@@ -1,4 +1,5 @@
-/* 照上次: home offers a card's latest errands again. It copies choices, and never typed words. */
+/* The buttons 照上次 (same as last time), with which the home screen offers a card's latest errands
+ * again. A repeat copies choices, and never typed words. */
 #ifndef KIOSK_SCREENS_HOME_REPEATS_H
 #define KIOSK_SCREENS_HOME_REPEATS_H
 

@@ -1,4 +1,5 @@
-/* 补一句 on a ticket's page. kiosk/screens/forms/addition.c has the screen that it opens. */
+/* The button 补一句 (add a remark) on a ticket's page. kiosk/screens/forms/addition.c has the
+ * screen that the button opens. */
 #ifndef KIOSK_SCREENS_TICKETS_TICKET_WORDS_H
 #define KIOSK_SCREENS_TICKETS_TICKET_WORDS_H
 

@@ -1,4 +1,5 @@
-/* The agreed visits that a member's 今天 must show, however long its lists are. Hub only. */
+/* Finds the agreed visits that a staff member's start page 今天 (Today) must show, however long its
+ * lists are. Hub only. */
 #ifndef SERVICE_STAFF_API_REQUESTS_COMING_VISITS_H
 #define SERVICE_STAFF_API_REQUESTS_COMING_VISITS_H
 

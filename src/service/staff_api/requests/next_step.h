@@ -1,5 +1,6 @@
-/* Some requests lead to another record: a wish goes onto a wall, and an applicant onto a list. That
- * step comes before completing the request, which tells the resident that all is done. */
+/* Finds the record that staff must still make from a request: a wish goes onto a wall of postings,
+ * and an applicant onto a list. That step comes before completing the request, which tells the
+ * resident that all is done. */
 #ifndef SERVICE_STAFF_API_REQUESTS_NEXT_STEP_H
 #define SERVICE_STAFF_API_REQUESTS_NEXT_STEP_H
 
