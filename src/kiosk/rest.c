@@ -7,11 +7,10 @@
 /* The entry thread has closed its models by then, and a visitor who goes on has touched again. */
 enum { TRIM_AFTER_MS = 1000 };
 
-void shell_rest(struct shell *shell)
+void shell_rest(struct shell *shell, int64_t now_ms)
 {
     struct rest *rest = &shell->rest;
     struct typing *typing = &shell->app.visit.typing;
-    int64_t now_ms = shell_now_ms(shell);
     if (visit_is_on(&shell->app)) {
         *rest = (struct rest){.is_visited = true};
         return;

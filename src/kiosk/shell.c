@@ -251,7 +251,7 @@ static void turn(struct shell *shell, int64_t latest_ms)
     desk_turn(shell);
     shell_tell_vitals(shell);
     foresee(shell);
-    shell_rest(shell);
+    shell_rest(shell, shell_now_ms(shell));
 }
 
 /* A visitor gets a moment to read the screen and take the slip, but cannot delay the repair. */

@@ -146,7 +146,7 @@ void shell_prepare_entry(struct shell *shell);
 /* ---- rest.c ---- */
 
 /* Called at every turn, and again at shell->rest.trim_ms. */
-void shell_rest(struct shell *shell);
+void shell_rest(struct shell *shell, int64_t now_ms);
 
 /* ---- news.c ---- */
 
