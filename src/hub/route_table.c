@@ -1,7 +1,7 @@
 #include "hub/route_table.h"
 
 /* The line X(NAME) expects `const struct route NAME_routes[]` in the folder of that part. */
-#define ROUTE_LISTS(X) X(api) X(job) X(sensors) X(report) X(small_letters) X(station) X(ticket)
+#define ROUTE_LISTS(X) X(api) X(job) X(sensors) X(report) X(lowercase_links) X(station) X(ticket)
 
 #define DECLARE(name) extern const struct route name##_routes[];
 ROUTE_LISTS(DECLARE)

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/later.h"
 #include "base/str.h"
 #include "core/domain/op.h"
 #include "core/staff/unconfirmed.h"
@@ -20,15 +21,10 @@
 struct later {
     instant whole_until;  /* Nothing that the hub did before then is missing. */
     bool has_all_of_live; /* The replaced database continued the copy, and nothing else went on. */
-    bool has_journal;     /* The journal on this machine continued it. */
+    bool has_journal;     /* This machine's journal continued the copy. */
     bool has_parts;       /* Files of the journal's off-site copy were beside it. */
     bool undoes_restore;  /* The copy has all that the last restore counted as lost. */
 };
-
-static instant later_of(instant a, instant b)
-{
-    return a > b ? a : b;
-}
 
 /* ---- replaying ---- */
 
@@ -172,7 +168,7 @@ struct counting {
     struct buf lines;
 };
 
-/* Nobody entered these, and the hub makes them again when they are due. */
+/* No person enters ops of these kinds, and the hub makes them again when they are due. */
 static bool is_automatic(int kind)
 {
     return kind == OP_GRANT || kind == OP_MISS || kind == OP_LAPSE || kind == OP_POSTING_LAPSE ||

@@ -23,7 +23,7 @@ static day_number next_due(const struct tally *tally, const struct care_due *due
     /* Care resumes at once for a person who is back early. */
     day_number back = is_resting ? least(due->day, entry->day + 1) : due->day;
     switch (entry->result) {
-    case CARE_SEEN: /* in passing is no visit */
+    case CARE_SEEN: /* Meeting a resident in passing is no visit. */
         return is_same || way != CARE_BY_VISIT ? entry->day + every : back;
     case CARE_PHONED:
         return way == CARE_BY_CALL ? entry->day + every
@@ -51,7 +51,7 @@ static day_number next_due(const struct tally *tally, const struct care_due *due
     }
 }
 
-/* The last look of a day counts for it. A day without one does not break a row. */
+/* Only a day's last look at the curtain counts. A day without a look does not end a run of days. */
 static void count_look(struct tally *tally, const struct entry *entry)
 {
     if (entry->day != tally->looked_on) {
@@ -64,7 +64,7 @@ static void count_look(struct tally *tally, const struct entry *entry)
                                                    : 0;
 }
 
-/* The way of a lost kind is not known. It may have been this one, so its entries still count. */
+/* If a kind of care is no longer in the content, its way is unknown, so its entries still count. */
 static bool is_in_watch(const struct care_standing *standing, const struct entry *entry)
 {
     const struct care_due *watch = care_due_by(standing, entry->way);
@@ -123,7 +123,7 @@ static bool is_after(const struct entry *entry, instant at)
 instant care_tally_find_limit(const struct tally *tally)
 {
     const struct care_due *call = care_due_by(tally->out, CARE_BY_CALL);
-    if (tally->doubt_on != 0) { /* If she is at home, her next call is missed by then. */
+    if (tally->doubt_on != 0) { /* If the resident is at home, the next call is missed by then. */
         return instant_of_day(tally->doubt_on + 1,
                               call != NULL ? least(call->kind->until_s, CARE_CONFIRM_BY_S)
                                            : CARE_CONFIRM_BY_S);
@@ -153,7 +153,8 @@ bool care_tally_has_knock(const struct tally *tally)
 
 static void count_entry(struct tally *tally, const struct entry *entry)
 {
-    /* Earlier releases listed her call again after a week in hospital, and took it for an alert. */
+    /* Earlier releases listed the resident's call again after a week in hospital, and took it for
+     * an alert. */
     bool is_resting = entry->says != CARE_SAYS_BY_RESULT || entry->day < tally->rests_until;
     for (size_t i = 0; i < tally->out->dues_len; i++) {
         tally->out->dues[i].day = next_due(tally, &tally->out->dues[i], entry);
@@ -227,7 +228,7 @@ static void count_result(struct tally *tally, const struct entry *entry)
     }
 }
 
-/* The contact ends her case, and the absence goes on. */
+/* The contact ends the resident's case, and the absence goes on. */
 static void count_contact_in_absence(struct tally *tally, const struct entry *entry)
 {
     const struct tally before = *tally;
@@ -243,7 +244,7 @@ static void count_contact_in_absence(struct tally *tally, const struct entry *en
     }
 }
 
-/* Word of where she is settles an announced absence once that has begun. So does an earlier
+/* News of where the resident is settles an announced absence that has begun. So does an earlier
  * departure that lasts into it. */
 static bool settles_trip(const struct tally *tally, const struct entry *entry)
 {
@@ -276,7 +277,7 @@ void care_tally_count(struct tally *tally, const struct entry *entry)
         stay.result = CARE_HOSPITAL;
         count_entry(tally, &stay);
     }
-    /* The curtains that fell into a stay in hospital were not missed. */
+    /* Curtain checks that were due during a stay in hospital were not missed. */
     for (size_t i = 0; is_discharge && i < tally->out->dues_len; i++) {
         struct care_due *due = &tally->out->dues[i];
         due->day =

@@ -1,4 +1,5 @@
-/* Adds up a resident's entries, the oldest first. Only standing.c uses it. */
+/* Works out what care is due for a resident from the care entries, the oldest first. Only
+ * standing.c uses it. */
 #ifndef FEATURES_CARE_TALLY_H
 #define FEATURES_CARE_TALLY_H
 
@@ -57,7 +58,7 @@ static inline struct care_stay begin_stay(day_number day, instant at)
     return (struct care_stay){.since = day, .told_on = day, .told_at = at};
 }
 
-/* Nothing is missed on the day on which it was agreed. */
+/* Nothing is missed on the day on which the care was agreed. */
 static inline instant missed_at(const struct care_due *due)
 {
     return instant_of_day(later_of(due->day, due->since + 1), due->kind->until_s);

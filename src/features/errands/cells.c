@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/utf8.h"
 #include "core/i18n/word_list.h"
 #include "core/parse/sign.h"
@@ -16,11 +17,6 @@ static uint32_t take(const char **at)
     uint32_t point = **at != '\0' ? utf8_next(*at, strnlen(*at, 4), &bytes) : 0;
     *at += bytes;
     return point == LIST_COMMA || point == FULL_STOP ? point : sign_meant(point);
-}
-
-static bool is_digit(uint32_t point)
-{
-    return point >= '0' && point <= '9';
 }
 
 const char *errand_cell_join(const char *text, struct arena *arena)
@@ -93,7 +89,7 @@ static const char *skip_number(const char *at, uint32_t wanted)
     }
     bool has_bracket = point == '(';
     point = has_bracket ? take(&at) : point;
-    for (; is_digit(point) && number <= wanted; point = take(&at)) {
+    for (; ascii_is_digit(point) && number <= wanted; point = take(&at)) {
         number = number * 10 + point - '0';
     }
     bool is_closed = point == ')' || (!has_bracket && (point == '.' || point == LIST_COMMA));
@@ -113,9 +109,9 @@ static const char *find_number(const char *text, uint32_t wanted, uint32_t style
             before == '\n' || before == ' ' || before == ';' || before == FULL_STOP;
         depth = before == '\n' ? 0 : depth;
         if (end != NULL && depth == 0 && (point == '(') == (style == '(') &&
-            is_digit(point) == is_digit(style) &&
-            (!is_digit(point) || is_after_break ||
-             (!is_digit(before) && !is_digit((unsigned char)*end)))) {
+            ascii_is_digit(point) == ascii_is_digit(style) &&
+            (!ascii_is_digit(point) || is_after_break ||
+             (!ascii_is_digit(before) && !ascii_is_digit((unsigned char)*end)))) {
             return here;
         }
         depth += (point == '(') - (point == ')' && depth > 0);
@@ -148,7 +144,7 @@ static const char *split_at_signs(const char *text, bool at_commas, struct arena
         const char *here = at;
         uint32_t point = take(&at);
         depth += (point == '(') - (point == ')' && depth > 0);
-        bool is_comma = (point == ',' || point == LIST_COMMA) && !is_digit(before);
+        bool is_comma = (point == ',' || point == LIST_COMMA) && !ascii_is_digit(before);
         if (point == '\n' || (depth == 0 && (point == ';' || (at_commas && is_comma)))) {
             papers = add_paper(papers, from, here, arena);
             from = at;
@@ -179,7 +175,7 @@ const char *errand_cell_split_papers(const char *text, struct arena *arena)
     const char *first = text, *papers = "";
     uint32_t style = take(&first);
     const char *from = skip_number(text, 1);
-    if (from == NULL || (is_digit(style) && is_digit((unsigned char)*from) &&
+    if (from == NULL || (ascii_is_digit(style) && ascii_is_digit((unsigned char)*from) &&
                          find_number(from, 2, style) == NULL)) {
         return split_unnumbered(text, arena);
     }

@@ -1,5 +1,6 @@
 #include "features/notifications/pace.h"
 
+#include "base/later.h"
 #include "core/domain/calendar.h"
 
 enum {
@@ -10,7 +11,7 @@ enum {
     /* The shares of each rate limit that are open to urgent messages, and to routine ones. */
     URGENT_PERCENT = 80,
     ROUTINE_PERCENT = 60,
-    /* However low the limit is, they leave this many requests of a minute unused. */
+    /* However low the limit is, these messages leave this many requests of a minute unused. */
     URGENT_LEAVES = 10,
     ROUTINE_LEAVES = 12,
     /* Requests under way. These limits keep a service that does not answer from using up the
@@ -22,11 +23,6 @@ enum {
     /* A time further ahead than this was written by a wrong clock. */
     PAUSE_MAX_S = HOUR_S,
 };
-
-static instant later_of(instant a, instant b)
-{
-    return a > b ? a : b;
-}
 
 /* When fewer than `limit` requests will lie within the window. */
 static instant window_opens(struct store *store, const char *channel, int limit, int window_s,
@@ -67,7 +63,8 @@ static bool is_busy(struct store *store, const struct channel *channel,
     if (channel->texts.failures > 0) {
         return under_way > 0;
     }
-    /* Each channel may always have one, or dead channels could still lock a healthy one out. */
+    /* Each channel may always have one request under way, or dead channels could still lock a
+     * healthy one out. */
     return under_way >= OTHERS_AT_ONCE ||
            (under_way > 0 &&
             db_int(store->db, 0,

@@ -1,5 +1,6 @@
 #include "features/notifications/pace_phone.h"
 
+#include "base/later.h"
 #include "base/str.h"
 #include "core/crypto/phone_mark.h"
 #include "features/notifications/code_text.h"
@@ -88,11 +89,6 @@ static struct history read_history(struct store *store, const char *target, cons
         times[--first] = query_int(query, 0);
     }
     return (struct history){times + first, PHONE_LIMIT_MAX - first};
-}
-
-static instant later_of(instant a, instant b)
-{
-    return a > b ? a : b;
 }
 
 static instant routine_text_opens(const struct channel *channel, struct history sent, instant now)

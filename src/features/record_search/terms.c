@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/hash.h"
 #include "base/str.h"
 #include "base/utf8.h"
@@ -28,11 +29,6 @@ int64_t terms_version(void)
 
 /* ---- folding ---- */
 
-static bool is_digit(uint32_t point)
-{
-    return point >= '0' && point <= '9';
-}
-
 /* The next character in its plain form. Whatever only separates words is a space. */
 static uint32_t peek(const char *text, size_t *bytes)
 {
@@ -40,7 +36,7 @@ static uint32_t peek(const char *text, size_t *bytes)
     point = point < 0x80 ? point : person_name_fold_point(point);
     bool is_sign = point < 0xC0 || (point >= 0x2000 && point <= 0x206F) ||
                    (point >= 0x3000 && point <= 0x303F && !utf8_is_chinese(point));
-    return is_sign && !is_digit(point) && (point < 'a' || point > 'z') ? ' ' : point;
+    return is_sign && !ascii_is_digit(point) && (point < 'a' || point > 'z') ? ' ' : point;
 }
 
 static bool take_word(const char **text, unsigned kinds)
@@ -99,7 +95,7 @@ static bool take_name(const char **text, char name[NAME_SIZE])
     size_t len = 0, letters = 0, bytes = 0;
     for (; *at != '\0' && len <= NAME_MOST && is_alphanumeric(peek(at, &bytes)); at += bytes) {
         own[len++] = (char)peek(at, &bytes);
-        letters += !is_digit(peek(at, &bytes));
+        letters += !ascii_is_digit(peek(at, &bytes));
     }
     int number = len == 0 ? address_take_number(&at) : 0;
     if (number < 0 || len > NAME_MOST || letters > 1) {
@@ -168,7 +164,7 @@ static const char *fold_number(const char *text, struct buf *out)
 {
     size_t bytes = 0;
     buf_puts(out, " <");
-    for (; *text != '\0' && is_digit(peek(text, &bytes)); text += bytes) {
+    for (; *text != '\0' && ascii_is_digit(peek(text, &bytes)); text += bytes) {
         buf_putc(out, (char)peek(text, &bytes));
     }
     buf_puts(out, "> ");
@@ -214,7 +210,7 @@ static bool fold(const char *text, enum folding how, struct buf *out)
             last = 0;
             continue;
         }
-        if (is_digit(point)) {
+        if (ascii_is_digit(point)) {
             /* A record keeps the floor too, so that 5楼 still finds it. */
             const char *end = how != AS_SOUGHT || has_part ? fold_floor_and_room(text, out) : NULL;
             bool is_replaced = end != NULL && how == AS_SOUGHT;
@@ -290,7 +286,7 @@ void terms_fold_phone(const char *phone, struct buf *out)
     if (strpbrk(at, DIGITS) != NULL) {
         buf_putc(out, '=');
         for (; *at != '\0'; at++) {
-            buf_append(out, at, is_digit((unsigned char)*at));
+            buf_append(out, at, ascii_is_digit((unsigned char)*at));
         }
         buf_putc(out, ';');
     }
@@ -306,7 +302,7 @@ static void join_phones(char *text)
     for (const char *at = text; *at != '\0';) {
         size_t len = *at == ' ' ? 0 : strspn(at, DIGITS "+ -"), digits = 0;
         for (size_t i = 0; i < len; i++) {
-            digits += is_digit((unsigned char)at[i]);
+            digits += ascii_is_digit((unsigned char)at[i]);
         }
         for (const char *end = at + (len > 0 ? len : 1); at < end; at++) {
             if (digits < PHONE_SPACED_LEAST || (*at != ' ' && *at != '-')) {

@@ -5,6 +5,7 @@
 
 #include <jansson.h>
 
+#include "base/later.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/domain/request_sql.h"
@@ -29,7 +30,7 @@ enum {
 /* Begins the event of a task for alarm reports that seem late. */
 #define LATE_EVENT "late:"
 
-/* One report of a device, or one look at it. */
+/* The context for handling one report of a device, or one periodic check of the device. */
 struct report {
     struct store *store;
     const struct catalogue *catalogue;
@@ -71,11 +72,6 @@ static void submit(struct report *report, enum op_kind kind, const char *event, 
     free(text);
     json_decref(body);
     report->catalogue = store_catalogue_locked(store);
-}
-
-static instant later_of(instant a, instant b)
-{
-    return a > b ? a : b;
 }
 
 static void note(struct report *report, const char *event)
@@ -275,7 +271,8 @@ static bool has_enough_stray_alarms(const struct report *report)
                   report->now - SENSOR_SAME_ALARM_S) >= SENSOR_STRAY_ALARMS_MAX;
 }
 
-/* Nobody knows where a stray is, so its alarm rings at the station in charge of its source. */
+/* Nobody knows where an unregistered device is, so its alarm rings at the station in charge of its
+ * source. */
 static void receive_stray(struct report *report, const char *source, const struct sensor_push *push)
 {
     struct sensor_device *device = &report->device;

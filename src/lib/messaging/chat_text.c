@@ -3,6 +3,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/utf8.h"
 
 /* One byte grows to at most three: a full-width sign, or U+FFFD for a byte that is not UTF-8. */
@@ -28,11 +29,6 @@ char *chat_text_clean(struct arena *arena, const char *text)
     return rewrite(arena, text, "");
 }
 
-static bool is_letter(char c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
-
 /* The colon of a scheme, the dot before a domain's ending, or the first dot of an IP address. */
 static bool makes_link(const char *at)
 {
@@ -44,7 +40,7 @@ static bool makes_link(const char *at)
         c += 1 + strspn(c + 1, "0123456789");
         numbers++;
     }
-    return numbers == 3 || (is_letter(at[1]) && is_letter(at[2]));
+    return numbers == 3 || (ascii_is_letter(at[1]) && ascii_is_letter(at[2]));
 }
 
 const char *chat_text_disarm_links(struct arena *arena, const char *text)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/later.h"
 #include "base/str.h"
 
 enum {
@@ -89,11 +90,6 @@ void phone_limits_write(const struct phone_limits *limits, char out[PHONE_LIMITS
 int phone_limit_reserve(const struct phone_limits *limits, enum phone_limit limit)
 {
     return limit == PHONE_CALLS_MINUTE ? 0 : (limits->most[limit] * RESERVE_PERCENT + 99) / 100;
-}
-
-static instant later_of(instant a, instant b)
-{
-    return a > b ? a : b;
 }
 
 instant phone_limit_turn(const struct phone_limits *limits, enum phone_share share,

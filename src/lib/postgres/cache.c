@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/hash.h"
+#include "base/later.h"
 
 enum { ENTRY_BUCKETS = 8191, CHANGE_BUCKETS = 509, EVERY_COLUMN = 0 };
 
@@ -38,11 +39,6 @@ struct cache {
     struct change *changes[CHANGE_BUCKETS]; /* by table */
     int64_t known_from, known_to; /* `changes` has all that happened between these snapshots. */
 };
-
-static int64_t later_of(int64_t a, int64_t b)
-{
-    return a > b ? a : b;
-}
 
 static void release(struct cache_entry *entry)
 {

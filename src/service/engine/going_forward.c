@@ -233,7 +233,7 @@ static enum status try_mending(struct store *store, struct mending *mending)
     return status;
 }
 
-/* Returns whether it has succeeded. */
+/* Returns whether the rebuild has succeeded. */
 static bool mend(struct store *store, instant since)
 {
     struct mending mending = {.since = since, .verdicts = json_object(), .prove = prove};
@@ -241,9 +241,9 @@ static bool mend(struct store *store, instant since)
     LOG_INFO("an older release may have left changes out; checking all tables against the ops");
     service_ask_for_time(ATTEMPT_MAX_S);
     do {
-        mending.has_culprit = false;
+        mending.has_failed_op = false;
         status = try_mending(store, &mending);
-    } while (mending.has_culprit);
+    } while (mending.has_failed_op);
     json_decref(mending.verdicts);
     if (status != OK) {
         LOG_ERR("the changes that an older release left out could not be applied: %s; check the "

@@ -1,4 +1,4 @@
-/* Makes the objects that an adoption has taken, and adds them to the station's content. */
+/* Makes the objects that an installer has taken, and adds them to the station's content. */
 #include <string.h>
 
 #include "base/str.h"
@@ -7,16 +7,16 @@
 #include "core/content/diff/copy.h"
 #include "core/content/diff/shared.h"
 #include "core/content/load/menu_limits.h"
-#include "service/setup/adoption.h"
 #include "service/setup/installed.h"
+#include "service/setup/installer.h"
 #include "service/setup/tree.h"
 
 /* ---- one example as the station gets it ---- */
 
 struct making {
-    const struct adoption *adoption;
+    const struct installer *installer;
     struct example *example;
-    bool with_new;  /* False: it is made as it would have been before this adoption. */
+    bool with_new;  /* False: the object is made without the programmes being installed. */
     json_t *reused; /* may be NULL */
 };
 
@@ -37,12 +37,12 @@ static const char *reword(const struct examples *examples, const char *text)
 /* Returns NULL for a reference to an object that the station does not have. */
 static const char *make_text(const struct making *making, const struct node *node)
 {
-    const struct examples *examples = making->adoption->examples;
-    const struct reference *reference = adoption_find_reference(examples, making->example, node);
+    const struct examples *examples = making->installer->examples;
+    const struct reference *reference = installer_find_reference(examples, making->example, node);
     if (reference == NULL) {
         return reword(examples, node->text);
     }
-    const struct example *target = adoption_resolve(examples, reference);
+    const struct example *target = installer_resolve(examples, reference);
     if (target == NULL || target->own == NULL || (target->is_new && !making->with_new)) {
         return NULL;
     }
@@ -59,7 +59,7 @@ static const char *make_text(const struct making *making, const struct node *nod
 /* Returns NULL if nothing is left of the node. An entry goes with any link of its own. */
 static struct node *make_node(const struct making *making, const struct node *node)
 {
-    struct arena *arena = making->adoption->examples->arena;
+    struct arena *arena = making->installer->examples->arena;
     struct node *made = tree_make(arena, node->kind), **tail = &made->first;
     bool is_root = node == making->example->node;
     made->key = node->key;
@@ -68,7 +68,7 @@ static struct node *make_node(const struct making *making, const struct node *no
         made->text = make_text(making, node);
         return made->text != NULL ? made : NULL;
     }
-    if (!is_root && !adoption_holds(making->adoption, yaml_get(node, "with"), making->with_new)) {
+    if (!is_root && !installer_holds(making->installer, yaml_get(node, "with"), making->with_new)) {
         return NULL;
     }
     for (const struct node *child = node->first; child != NULL; child = child->next) {
@@ -103,9 +103,9 @@ static bool is_unchanged(const struct node *node, const struct node *made)
 /* Finding an example's references reads it, and that object serves if the station's is the same. */
 static json_t *make_object(struct making making)
 {
-    const struct examples *examples = making.adoption->examples;
+    const struct examples *examples = making.installer->examples;
     struct example *example = making.example;
-    json_t *object = example->has_references ? NULL : adoption_read_example(examples, example);
+    json_t *object = example->has_references ? NULL : installer_read_example(examples, example);
     const struct node *made = make_node(&making, example->node);
     if (object == NULL || !is_unchanged(example->node, made)) {
         struct checker checker = examples_make_checker(examples);
@@ -116,9 +116,9 @@ static json_t *make_object(struct making making)
     return object;
 }
 
-json_t *adoption_make_object(const struct adoption *adoption, struct example *example)
+json_t *installer_make_object(const struct installer *installer, struct example *example)
 {
-    return make_object((struct making){adoption, example, true, NULL});
+    return make_object((struct making){installer, example, true, NULL});
 }
 
 /* ---- growing an object that the station has ---- */
@@ -145,7 +145,7 @@ static json_t *find_entry(const json_t *list, const json_t *entry)
     return NULL;
 }
 
-/* `own` gains what `now` has and `was` has not. So nothing returns that staff have removed. */
+/* Adds to `own` what `now` has and `was` lacks, so that nothing returns that staff have removed. */
 static void grow(json_t *own, const json_t *was, const json_t *now)
 {
     const char *key;
@@ -171,7 +171,7 @@ static void grow(json_t *own, const json_t *was, const json_t *now)
     }
 }
 
-bool adoption_has_room(const json_t *tiles, const json_t *tile)
+bool installer_has_room(const json_t *tiles, const json_t *tile)
 {
     const char *size = json_word(tile, "size");
     size_t n = 0;
@@ -207,10 +207,10 @@ static void add_tiles(json_t *tiles, const json_t *was, const json_t *now, json_
         while (find_entry(tiles, tile) != NULL) {
             json_object_set_new(tile, "id", json_sprintf("%s-2", json_word(tile, "id")));
         }
-        if (str_equal(json_word(tile, "size"), "large") && !adoption_has_room(tiles, tile)) {
+        if (str_equal(json_word(tile, "size"), "large") && !installer_has_room(tiles, tile)) {
             json_object_del(tile, "size");
         }
-        json_array_append(adoption_has_room(tiles, tile) ? tiles : left_out, tile);
+        json_array_append(installer_has_room(tiles, tile) ? tiles : left_out, tile);
     }
 }
 
@@ -223,33 +223,33 @@ static void put_object(struct addition *addition, const struct example *example,
     json_decref(object);
 }
 
-static bool leads_to_new(const struct adoption *adoption, struct example *example,
+static bool leads_to_new(const struct installer *installer, struct example *example,
                          const struct node *parent)
 {
     const struct node *with = yaml_get(parent, "with");
-    bool does = with != NULL && parent != example->node && !adoption_holds(adoption, with, false);
+    bool does = with != NULL && parent != example->node && !installer_holds(installer, with, false);
     for (const struct node *node = parent->first; !does && node != NULL; node = node->next) {
         const struct reference *reference =
-            node->kind == NODE_SCALAR ? adoption_find_reference(adoption->examples, example, node)
+            node->kind == NODE_SCALAR ? installer_find_reference(installer->examples, example, node)
                                       : NULL;
         const struct example *target =
-            reference != NULL ? adoption_resolve(adoption->examples, reference) : NULL;
-        does = target != NULL ? target->is_new : leads_to_new(adoption, example, node);
+            reference != NULL ? installer_resolve(installer->examples, reference) : NULL;
+        does = target != NULL ? target->is_new : leads_to_new(installer, example, node);
     }
     return does;
 }
 
-static void grow_object(const struct adoption *adoption, struct example *example,
+static void grow_object(const struct installer *installer, struct example *example,
                         struct addition *addition)
 {
     const json_t *old =
         copy_object(addition->content, content_kind_word(example->section->kind), example->own);
-    if (json_word(old, "station")[0] == '\0' || !leads_to_new(adoption, example, example->node)) {
+    if (json_word(old, "station")[0] == '\0' || !leads_to_new(installer, example, example->node)) {
         return;
     }
     json_t *own = json_deep_copy(old);
-    json_t *was = make_object((struct making){adoption, example, false, NULL});
-    json_t *now = make_object((struct making){adoption, example, true, NULL});
+    json_t *was = make_object((struct making){installer, example, false, NULL});
+    json_t *now = make_object((struct making){installer, example, true, NULL});
     if (example->section->kind == CONTENT_MENU) {
         add_tiles(json_object_get(own, KEY_ORDER), json_object_get(was, KEY_ORDER),
                   json_object_get(now, KEY_ORDER), addition->left_out);
@@ -304,12 +304,12 @@ static json_int_t find_next_order(const json_t *content, enum content_kind kind)
     return next;
 }
 
-static void add_object(const struct adoption *adoption, struct example *example,
+static void add_object(const struct installer *installer, struct example *example,
                        struct addition *addition)
 {
     const struct section *section = example->section;
-    struct arena *arena = adoption->examples->arena;
-    json_t *object = make_object((struct making){adoption, example, true, addition->reused});
+    struct arena *arena = installer->examples->arena;
+    json_t *object = make_object((struct making){installer, example, true, addition->reused});
     if (section->kind == CONTENT_MENU) {
         json_t *tiles = json_array();
         add_tiles(tiles, NULL, json_object_get(object, KEY_ORDER), addition->left_out);
@@ -318,18 +318,18 @@ static void add_object(const struct adoption *adoption, struct example *example,
     make_distinct(addition->content, object, "group", "abcdefghjkmnpqrstuvwxyz", arena);
     make_distinct(addition->content, object, "letter", "ABCDEFGHJKLMNPQRSTUVWXYZ", arena);
     json_object_set_new(object, "station",
-                        json_string(section->scope == SCOPE_ALL ? "" : adoption->station));
+                        json_string(section->scope == SCOPE_ALL ? "" : installer->station));
     json_object_set_new(object, "order",
                         json_integer(find_next_order(addition->content, section->kind)));
     put_object(addition, example, object);
 }
 
-static void add_station_keys(const struct adoption *adoption, json_t *content)
+static void add_station_keys(const struct installer *installer, json_t *content)
 {
-    struct checker checker = examples_make_checker(adoption->examples);
+    struct checker checker = examples_make_checker(installer->examples);
     const struct shape *shape = section_of_kind(&checker.sections, CONTENT_STATION)->shape;
-    for (const struct node *key = adoption->station_keys->first; key != NULL; key = key->next) {
-        const struct thing thing = {"station", adoption->station, "", key->key};
+    for (const struct node *key = installer->station_keys->first; key != NULL; key = key->next) {
+        const struct thing thing = {"station", installer->station, "", key->key};
         const struct rule *rule = rule_find(shape, key->key);
         if (rule != NULL && json_object_get(copy_holder(content, &thing), key->key) == NULL) {
             json_t *value = check_value(&checker, key, rule);
@@ -339,38 +339,40 @@ static void add_station_keys(const struct adoption *adoption, json_t *content)
     }
 }
 
-static void add_records(const struct adoption *adoption, json_t *content)
+static void add_records(const struct installer *installer, json_t *content)
 {
-    struct adoption done = *adoption;
+    struct installer done = *installer;
     int32_t edition = 0;
     done.content = content;
-    for (const struct node *takes = adoption->taken->first; takes != NULL; takes = takes->next) {
+    for (const struct node *takes = installer->taken->first; takes != NULL; takes = takes->next) {
         const struct installed installed =
             installed_describe(&done, &(struct programme){.key = takes->key, .takes = takes});
-        installed_record(&installed, adoption->station, content);
+        installed_record(&installed, installer->station, content);
         /* What the station had before may be of any edition. */
         if (installed.objects_len > 0 && installed.objects[0].example != NULL &&
             installed.objects[0].example->is_new &&
-            node_int(adoption->examples->plan, "edition", &edition)) {
-            origin_set(content, adoption->station, installed.key, "edition", json_integer(edition));
+            node_int(installer->examples->plan, "edition", &edition)) {
+            origin_set(content, installer->station, installed.key, "edition",
+                       json_integer(edition));
         }
     }
 }
 
-struct addition adoption_finish(const struct adoption *adoption)
+struct addition installer_finish(const struct installer *installer)
 {
-    struct addition addition = {json_copy((json_t *)adoption->content), json_array(), json_array()};
-    for (struct example *one = adoption->examples->all; one != NULL; one = one->next) {
-        if (one->is_new && adoption_is_declined(adoption, one)) {
-            shared_set_declined(addition.content, adoption->station, one->id, false);
+    struct addition addition = {json_copy((json_t *)installer->content), json_array(),
+                                json_array()};
+    for (struct example *one = installer->examples->all; one != NULL; one = one->next) {
+        if (one->is_new && installer_is_declined(installer, one)) {
+            shared_set_declined(addition.content, installer->station, one->id, false);
         } else if (one->is_new) {
-            add_object(adoption, one, &addition);
+            add_object(installer, one, &addition);
         } else if (one->own != NULL && !one->is_shared) {
-            grow_object(adoption, one, &addition);
+            grow_object(installer, one, &addition);
         }
     }
-    add_station_keys(adoption, addition.content);
-    add_records(adoption, addition.content);
+    add_station_keys(installer, addition.content);
+    add_records(installer, addition.content);
     return addition;
 }
 

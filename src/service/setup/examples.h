@@ -1,6 +1,6 @@
-/* The example programmes that a station can take. They are read from the folder `examples` beside
- * the program: a copy of kiosk-config, and programmes.yaml, which says which of its objects are
- * offered and how they lose what belongs to the demo. Everything lies in the arena. */
+/* Reads the example programmes that a station can install. They are read from the folder `examples`
+ * beside the program: a copy of kiosk-config, and programmes.yaml, which says which of its objects
+ * are offered and how they lose what belongs to the demo. Everything lies in the arena. */
 #ifndef SERVICE_SETUP_EXAMPLES_H
 #define SERVICE_SETUP_EXAMPLES_H
 
@@ -15,7 +15,7 @@ struct example {
     bool is_shared; /* The first station brings it for all stations. */
     bool has_references;
     struct reference *references;
-    /* These two are set by an adoption (service/setup/adoption.h). */
+    /* These two are set by an installer (service/setup/installer.h). */
     const char *own; /* its id at the station, or NULL if the station does not have it */
     bool is_new;
     struct example *next;
@@ -24,7 +24,7 @@ struct example {
 struct programme {
     const char *key; /* names it in a form or an address */
     const char *group, *name, *line;
-    bool is_dropped;            /* Stations may have it, but it is no longer offered. */
+    bool is_dropped;            /* Stations may have the programme, but it is no longer offered. */
     const struct node *entry;   /* of the plan */
     const struct node *takes;   /* a list of names */
     const struct node *station; /* keys for the station itself, or NULL */
@@ -47,14 +47,15 @@ struct examples {
     size_t programmes_len;
 };
 
-/* It logs the reason for a failure. */
+/* Reads the examples and the store's content. Logs the reason for a failure. */
 enum status examples_read(struct store *store, day_number today, enum lang lang,
                           struct arena *arena, struct examples *out) MUST_CHECK;
-/* The same without a store and its content, which is enough unless a programme is to be taken. */
+/* Like examples_read, but without a store and its content, which is enough unless a programme is to
+ * be taken. */
 enum status examples_read_shipped(const struct mechanism *const *features, day_number today,
                                   enum lang lang, struct arena *arena,
                                   struct examples *out) MUST_CHECK;
-/* Returns examples for an adoption of their own. They share the trees, which nobody may change. */
+/* Returns examples for an installer of their own. They share the trees, which nobody may change. */
 struct examples examples_borrow(const struct examples *shipped, day_number today, enum lang lang,
                                 struct arena *arena);
 /* Adds the store and its content to shipped or borrowed examples. */

@@ -53,16 +53,16 @@ bool handling_is_asked(const struct station_kinds *kinds, const struct example *
     return false;
 }
 
-enum handling handling_read(const struct adoption *adoption, const struct station_kinds *kinds,
+enum handling handling_read(const struct installer *installer, const struct station_kinds *kinds,
                             enum handling usual)
 {
     const struct example *one = NULL;
-    while ((one = examples_find(adoption->examples, "requests", one)) != NULL) {
+    while ((one = examples_find(installer->examples, "requests", one)) != NULL) {
         if (one->own == NULL || one->is_new ||
-            !handling_is_asked(kinds, one, adoption->examples->arena)) {
+            !handling_is_asked(kinds, one, installer->examples->arena)) {
             continue;
         }
-        const json_t *form = copy_object(adoption->content, "request", one->own);
+        const json_t *form = copy_object(installer->content, "request", one->own);
         if (phrase_is(json_text(json_object_get(form, "who"), LANG_ZH),
                       MSG_SETUP_PROMISE_RELAY_WHO)) {
             return HANDLING_RELAY;
@@ -162,7 +162,7 @@ void handling_fit_form(const struct station_kinds *kinds, const struct example *
 {
     const struct fitting fitting = {words, arena};
     fit_line(kinds, example, words, form);
-    /* The public count of answers is in plain hours too, so it goes. */
+    /* The public count of answers is in plain hours too, so the count is removed. */
     bool is_concern = json_object_del(form, "in_public") == 0;
     json_t *urgencies = json_object_get(form, "urgencies");
     for (size_t i = 0, n = json_array_size(urgencies); i < n; i++) {
@@ -180,17 +180,17 @@ void handling_fit_form(const struct station_kinds *kinds, const struct example *
     }
 }
 
-void handling_apply(const struct adoption *adoption, const struct station_kinds *kinds,
+void handling_apply(const struct installer *installer, const struct station_kinds *kinds,
                     const struct example *form, enum handling handling, json_t *content)
 {
-    const struct examples *examples = adoption->examples;
+    const struct examples *examples = installer->examples;
     const json_t *old = copy_object(content, "request", form->own);
     if (!handling_changes(handling, old)) {
         return;
     }
     const char *id =
         json_word(old, "station")[0] == '\0'
-            ? shared_make_own(examples->features, content, adoption->station, form->own)
+            ? shared_make_own(examples->features, content, installer->station, form->own)
             : form->own;
     const struct thing thing = {"request", arena_strdup(examples->arena, id), "", ""};
     json_t *own = json_deep_copy(copy_holder(content, &thing));

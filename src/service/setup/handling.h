@@ -3,7 +3,7 @@
 #ifndef SERVICE_SETUP_HANDLING_H
 #define SERVICE_SETUP_HANDLING_H
 
-#include "service/setup/adoption.h"
+#include "service/setup/installer.h"
 #include "service/setup/kinds.h"
 
 enum handling {
@@ -20,7 +20,7 @@ bool handling_is_asked(const struct station_kinds *kinds, const struct example *
                        struct arena *arena);
 /* Reads the manager's answer from the reports that the station has. Returns `usual` if none of them
  * was fitted. */
-enum handling handling_read(const struct adoption *adoption, const struct station_kinds *kinds,
+enum handling handling_read(const struct installer *installer, const struct station_kinds *kinds,
                             enum handling usual);
 /* Whether a station with this handling gets the form fitted. */
 bool handling_changes(enum handling handling, const json_t *form);
@@ -32,7 +32,7 @@ void handling_fit_form(const struct station_kinds *kinds, const struct example *
                        struct arena *arena);
 /* Changes one example's form in `content`, if it has a promise in plain hours. The station gets its
  * own copy of a shared form. An answer that raises an alarm still does so. */
-void handling_apply(const struct adoption *adoption, const struct station_kinds *kinds,
+void handling_apply(const struct installer *installer, const struct station_kinds *kinds,
                     const struct example *form, enum handling handling, json_t *content);
 
 #endif

@@ -15,7 +15,7 @@ static const enum content_kind offered_kinds[] = {CONTENT_SERVICE, CONTENT_SERIE
                                                   CONTENT_TEAM,    CONTENT_PAGE};
 
 struct listing {
-    const struct adoption *adoption;
+    const struct installer *installer;
     struct arena *arena;
     struct installed_list list;
     json_t *listed; /* the set of the names of all objects that a row has */
@@ -24,12 +24,12 @@ struct listing {
     json_t *examples; /* the set of the ids of the objects that come from an example */
 };
 
-static const char *name_example(const struct adoption *adoption, const struct example *example)
+static const char *name_example(const struct installer *installer, const struct example *example)
 {
     bool is_for_staff =
         example->section->kind == CONTENT_REQUEST && example->own != NULL &&
-        copy_object(adoption->content, content_kind_word(CONTENT_JOT), example->own) != NULL;
-    return arena_printf(adoption->examples->arena, "%s/%s",
+        copy_object(installer->content, content_kind_word(CONTENT_JOT), example->own) != NULL;
+    return arena_printf(installer->examples->arena, "%s/%s",
                         content_kind_word(is_for_staff ? CONTENT_JOT : example->section->kind),
                         example->own != NULL ? example->own : "");
 }
@@ -42,29 +42,29 @@ static void add_name(json_t *names, const char *name)
 }
 
 /* Returns KIND/ID of the station's objects for what the programme takes. The caller owns it. */
-static json_t *name_objects(const struct adoption *adoption, const struct node *takes)
+static json_t *name_objects(const struct installer *installer, const struct node *takes)
 {
     json_t *names = json_array();
-    for (const struct need *need = adoption_list_needs(adoption->examples, takes); need != NULL;
+    for (const struct need *need = installer_list_needs(installer->examples, takes); need != NULL;
          need = need->next) {
-        add_name(names, name_example(adoption, need->example));
+        add_name(names, name_example(installer, need->example));
     }
     return names;
 }
 
-static struct listing begin_listing(const struct adoption *adoption)
+static struct listing begin_listing(const struct installer *installer)
 {
-    struct listing listing = {adoption, adoption->examples->arena, .listed = json_object(),
-                              .few = origin_gather(adoption->content), .examples = json_object()};
+    struct listing listing = {installer, installer->examples->arena, .listed = json_object(),
+                              .few = origin_gather(installer->content), .examples = json_object()};
     const char *name;
     json_t *object;
-    json_object_foreach((json_t *)adoption->content, name, object)
+    json_object_foreach((json_t *)installer->content, name, object)
     {
         if (json_object_get(object, "replaces") != NULL) {
             json_object_set(listing.few, name, object);
         }
     }
-    for (const struct example *one = adoption->examples->all; one != NULL; one = one->next) {
+    for (const struct example *one = installer->examples->all; one != NULL; one = one->next) {
         if (one->own != NULL) {
             json_object_set_new(listing.examples, one->own, json_true());
         }
@@ -81,10 +81,10 @@ static void end_listing(struct listing *listing)
 
 static struct installed_object describe_object(const struct listing *listing, const char *name)
 {
-    const struct adoption *adoption = listing->adoption;
-    const struct examples *examples = adoption->examples;
+    const struct installer *installer = listing->installer;
+    const struct examples *examples = installer->examples;
     const struct section *section = section_of_name(&examples->sections, name);
-    const json_t *json = json_object_get(adoption->content, name);
+    const json_t *json = json_object_get(installer->content, name);
     const char *id = json_word(json, "id");
     struct example *example = json_object_get(listing->examples, id) != NULL ? examples->all : NULL;
     while (example != NULL &&
@@ -96,31 +96,31 @@ static struct installed_object describe_object(const struct listing *listing, co
                                      example, json_word(json, "station")[0] == '\0'};
 }
 
-/* Whether it is a shared form of which the station has its own version. */
+/* Whether the object is a shared form of which the station has its own version. */
 static bool is_replaced(const struct listing *listing, const char *name)
 {
-    const struct adoption *adoption = listing->adoption;
-    const json_t *form = json_object_get(adoption->content, name);
+    const struct installer *installer = listing->installer;
+    const json_t *form = json_object_get(installer->content, name);
     return copy_is_of_kind(name, "request") && json_word(form, "station")[0] == '\0' &&
-           shared_find_own(listing->few, adoption->station, json_word(form, "id")) != NULL;
+           shared_find_own(listing->few, installer->station, json_word(form, "id")) != NULL;
 }
 
 /* Takes `names`, and adds those in the programme's record. */
 static struct installed describe(const struct listing *listing, const char *key, json_t *names)
 {
-    const struct adoption *adoption = listing->adoption;
+    const struct installer *installer = listing->installer;
     struct installed row = {.key = key,
-                            .programme = examples_find_programme(adoption->examples, key),
-                            .origin = origin_find(listing->few, adoption->station, key)};
+                            .programme = examples_find_programme(installer->examples, key),
+                            .origin = origin_find(listing->few, installer->station, key)};
     const json_t *recorded = json_object_get(row.origin, "objects");
     for (size_t i = 0; i < json_array_size(recorded); i++) {
         add_name(names, json_string_value(json_array_get(recorded, i)));
     }
     row.objects =
-        arena_array(adoption->examples->arena, json_array_size(names), sizeof *row.objects);
+        arena_array(installer->examples->arena, json_array_size(names), sizeof *row.objects);
     for (size_t i = 0; i < json_array_size(names); i++) {
         const char *name = json_string_value(json_array_get(names, i));
-        if (json_object_get(adoption->content, name) != NULL && !is_replaced(listing, name)) {
+        if (json_object_get(installer->content, name) != NULL && !is_replaced(listing, name)) {
             row.objects[row.objects_len++] = describe_object(listing, name);
         }
     }
@@ -129,13 +129,13 @@ static struct installed describe(const struct listing *listing, const char *key,
     return row;
 }
 
-struct installed installed_describe(const struct adoption *adoption,
+struct installed installed_describe(const struct installer *installer,
                                     const struct programme *programme)
 {
-    struct listing listing = begin_listing(adoption);
+    struct listing listing = begin_listing(installer);
     struct installed row =
         describe(&listing, programme->key != NULL ? programme->key : ORIGIN_ALWAYS,
-                 name_objects(adoption, programme->takes));
+                 name_objects(installer, programme->takes));
     end_listing(&listing);
     return row;
 }
@@ -143,11 +143,11 @@ struct installed installed_describe(const struct adoption *adoption,
 /* The first object of a programme decides whether it runs, whatever its record says. */
 static bool is_offered(const struct listing *listing, const char *name)
 {
-    const struct adoption *adoption = listing->adoption;
-    const json_t *object = name != NULL ? json_object_get(adoption->content, name) : NULL;
+    const struct installer *installer = listing->installer;
+    const json_t *object = name != NULL ? json_object_get(installer->content, name) : NULL;
     return object != NULL && !is_replaced(listing, name) &&
            !(copy_is_of_kind(name, "request") &&
-             shared_is_declined(adoption->content, adoption->station, json_word(object, "id")));
+             shared_is_declined(installer->content, installer->station, json_word(object, "id")));
 }
 
 static void add_row(struct listing *listing, struct installed row, bool is_stopped)
@@ -166,11 +166,11 @@ static void add_row(struct listing *listing, struct installed row, bool is_stopp
  */
 static void add_always(struct listing *listing)
 {
-    const struct adoption *adoption = listing->adoption;
-    json_t *names = name_objects(adoption, yaml_get(adoption->examples->plan, ORIGIN_ALWAYS));
-    for (const struct example *one = adoption->examples->all; one != NULL; one = one->next) {
+    const struct installer *installer = listing->installer;
+    json_t *names = name_objects(installer, yaml_get(installer->examples->plan, ORIGIN_ALWAYS));
+    for (const struct example *one = installer->examples->all; one != NULL; one = one->next) {
         if (yaml_get(one->node, "with") != NULL) {
-            add_name(names, name_example(adoption, one));
+            add_name(names, name_example(installer, one));
         }
     }
     add_row(listing, describe(listing, ORIGIN_ALWAYS, names), false);
@@ -178,26 +178,27 @@ static void add_always(struct listing *listing)
 
 static void add_programme(struct listing *listing, const struct programme *programme)
 {
-    const struct adoption *adoption = listing->adoption;
+    const struct installer *installer = listing->installer;
     const struct example *first =
-        examples_find(adoption->examples, examples_first(programme->takes)->text, NULL);
-    if (is_offered(listing, name_example(adoption, first))) {
+        examples_find(installer->examples, examples_first(programme->takes)->text, NULL);
+    if (is_offered(listing, name_example(installer, first))) {
         add_row(listing,
-                describe(listing, programme->key, name_objects(adoption, programme->takes)), false);
+                describe(listing, programme->key, name_objects(installer, programme->takes)),
+                false);
     }
 }
 
 /* These are the stopped programmes, and those that only their record identifies. */
 static void add_recorded(struct listing *listing)
 {
-    const struct adoption *adoption = listing->adoption;
+    const struct installer *installer = listing->installer;
     json_t *records = copy_list(listing->few, content_kind_word(CONTENT_ORIGIN));
     for (size_t i = 0; i < json_array_size(records); i++) {
         const json_t *record = json_array_get(records, i);
         const char *key = arena_strdup(listing->arena, json_word(record, "programme"));
         bool runs = is_offered(listing, origin_find_first(record));
         if (!str_starts(key, "update.") &&
-            str_equal(json_word(record, "station"), adoption->station) &&
+            str_equal(json_word(record, "station"), installer->station) &&
             installed_find(listing->list, key) == NULL &&
             (runs || json_object_get(record, "stopped") != NULL)) {
             add_row(listing, describe(listing, key, json_array()), !runs);
@@ -209,7 +210,7 @@ static void add_recorded(struct listing *listing)
 static void add_unlisted(struct listing *listing, const char *kind)
 {
     struct arena *arena = listing->arena;
-    json_t *all = copy_list(listing->adoption->content, kind);
+    json_t *all = copy_list(listing->installer->content, kind);
     for (size_t i = 0; i < json_array_size(all); i++) {
         const json_t *object = json_array_get(all, i);
         const char *id = json_word(object, "id"), *name = arena_printf(arena, "%s/%s", kind, id);
@@ -217,7 +218,7 @@ static void add_unlisted(struct listing *listing, const char *kind)
         if (json_object_get(listing->listed, name) == NULL &&
             (is_offered(listing, name) ||
              (!is_replaced(listing, name) &&
-              !examples_find(listing->adoption->examples, arena_printf(arena, "requests/%s", id),
+              !examples_find(listing->installer->examples, arena_printf(arena, "requests/%s", id),
                              NULL)))) {
             const char *action =
                 arena_printf(arena, "%s/%s", json_word(object, "target"), json_word(object, "ref"));
@@ -230,11 +231,11 @@ static void add_unlisted(struct listing *listing, const char *kind)
     json_decref(all);
 }
 
-struct installed_list installed_list(const struct adoption *adoption)
+struct installed_list installed_list(const struct installer *installer)
 {
-    const struct examples *examples = adoption->examples;
-    size_t most = 1 + examples->programmes_len + json_object_size(adoption->content);
-    struct listing listing = begin_listing(adoption);
+    const struct examples *examples = installer->examples;
+    size_t most = 1 + examples->programmes_len + json_object_size(installer->content);
+    struct listing listing = begin_listing(installer);
     listing.list.all = arena_array(examples->arena, most, sizeof(struct installed));
     add_always(&listing);
     for (size_t i = 0; i < examples->programmes_len; i++) {

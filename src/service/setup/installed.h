@@ -4,7 +4,7 @@
 #ifndef SERVICE_SETUP_INSTALLED_H
 #define SERVICE_SETUP_INSTALLED_H
 
-#include "service/setup/adoption.h"
+#include "service/setup/installer.h"
 #include "service/setup/origin.h"
 
 struct installed_object {
@@ -33,11 +33,11 @@ struct installed_list {
     size_t len;
 };
 
-/* Call it after adoption_begin. The result is in the examples' arena and points into the adoption's
- * content. */
-struct installed_list installed_list(const struct adoption *adoption);
+/* Call it after installer_begin. The result is in the examples' arena and points into the
+ * installer's content. */
+struct installed_list installed_list(const struct installer *installer);
 /* Describes a single programme in the same way, without asking whether it runs. */
-struct installed installed_describe(const struct adoption *adoption,
+struct installed installed_describe(const struct installer *installer,
                                     const struct programme *programme);
 /* Returns NULL if the station has no such programme. */
 const struct installed *installed_find(struct installed_list list, const char *key);

@@ -1,8 +1,9 @@
-/* What a programme asks its station: days, hours, places, prices, names and time limits. The
- * questions are listed in programmes.yaml. Each answer is stored in one object's keys and nowhere
- * else, so it can be read back whichever page has changed it. All texts are in the examples' arena.
+/* Lists, checks and stores the answers that a programme needs from its station: days, hours,
+ * places, prices, names and time limits. The questions are listed in programmes.yaml. Each answer
+ * is stored in one object's keys and nowhere else, so it can be read back whichever page has
+ * changed it. All texts are in the examples' arena.
  *
- * A function that takes content finds the objects by the ids of the current adoption. */
+ * A function that takes content finds the objects by the ids of the current installer. */
 #ifndef SERVICE_SETUP_QUESTIONS_H
 #define SERVICE_SETUP_QUESTIONS_H
 
@@ -24,7 +25,7 @@ struct questions questions_list(const struct examples *examples, const struct pr
 /* Takes the answers from a station's objects. Call it before you change an installed programme. A
  * question is removed if staff have changed its object so that it no longer applies. */
 void questions_read(struct questions *questions, const json_t *content);
-/* Whether all are answered and can be used. Sets each question's problem. */
+/* Whether all questions have a usable answer. Sets each question's problem. */
 bool questions_check(struct questions *questions);
 /* Writes the answers, and what follows from them. After false the content is unchanged, and some
  * questions have a problem. */

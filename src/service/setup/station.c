@@ -150,7 +150,7 @@ struct builder {
     const struct setup_order *order;
     struct station_kinds kinds;
     const struct station_kind *kind;
-    struct adoption adoption;
+    struct installer installer;
     struct node *taken;          /* the names of all that the programmes take */
     struct questions *questions; /* of the order's programmes that were taken */
     size_t questions_len;
@@ -158,15 +158,15 @@ struct builder {
 
 static void take(struct builder *builder, const struct programme *programme)
 {
-    adoption_take(&builder->adoption, programme);
+    installer_take(&builder->installer, programme);
     for (const struct node *name = programme->takes->first; name != NULL; name = name->next) {
-        (void)tree_append(builder->adoption.examples->arena, builder->taken, NULL, name);
+        (void)tree_append(builder->installer.examples->arena, builder->taken, NULL, name);
     }
 }
 
 static bool take_kind(struct builder *builder)
 {
-    struct examples *examples = builder->adoption.examples;
+    struct examples *examples = builder->installer.examples;
     const struct node *home = yaml_first(builder->kind->entry, "always");
     take(builder, &(struct programme){.takes = yaml_get(examples->plan, "always")});
     for (const struct node *key = home; key != NULL; key = key->next) {
@@ -192,7 +192,7 @@ static bool take_kind(struct builder *builder)
 static void take_chosen(struct builder *builder)
 {
     const struct setup_order *order = builder->order;
-    struct examples *examples = builder->adoption.examples;
+    struct examples *examples = builder->installer.examples;
     builder->questions =
         arena_array(examples->arena, order->programmes_len, sizeof *builder->questions);
     for (size_t i = 0; i < order->programmes_len; i++) {
@@ -213,14 +213,14 @@ static void take_chosen(struct builder *builder)
 /* The station declines each shared form that no programme takes, so nothing links to it. */
 static void decline_other_forms(const struct builder *builder, json_t *content)
 {
-    const struct examples *examples = builder->adoption.examples;
+    const struct examples *examples = builder->installer.examples;
     struct example *form = NULL;
     while ((form = examples_find(examples, "requests", form)) != NULL) {
         const char *name = arena_printf(examples->arena, "requests/%s", form->id);
         if (form->is_shared && form->own != NULL && !form->is_new &&
             !node_flag(form->node, "for_staff") && !node_flag(form->node, "for_messages") &&
             !kinds_list_has(builder->taken, name)) {
-            shared_set_declined(content, builder->adoption.station, form->own, true);
+            shared_set_declined(content, builder->installer.station, form->own, true);
             form->own = NULL;
         }
     }
@@ -230,7 +230,7 @@ static enum handling choose_handling(const struct builder *builder, const struct
 {
     const struct setup_order *order = builder->order;
     if (order->handling != HANDLING_ANY_HOUR &&
-        handling_is_asked(&builder->kinds, form, builder->adoption.examples->arena)) {
+        handling_is_asked(&builder->kinds, form, builder->installer.examples->arena)) {
         return order->handling;
     }
     return handling_is_reachable(&order->week, order->night_phone) ? HANDLING_ANY_HOUR
@@ -273,13 +273,13 @@ void setup_remove_empty_tiles(json_t *content, const char *station)
 static void fit_to_station(const struct builder *builder, json_t *content)
 {
     const struct example *form = NULL;
-    while ((form = examples_find(builder->adoption.examples, "requests", form)) != NULL) {
+    while ((form = examples_find(builder->installer.examples, "requests", form)) != NULL) {
         if (form->own != NULL) {
-            handling_apply(&builder->adoption, &builder->kinds, form,
+            handling_apply(&builder->installer, &builder->kinds, form,
                            choose_handling(builder, form), content);
         }
     }
-    setup_remove_empty_tiles(content, builder->adoption.station);
+    setup_remove_empty_tiles(content, builder->installer.station);
 }
 
 static bool add_programmes(struct builder *builder, json_t *bare, struct addition *out)
@@ -289,7 +289,7 @@ static bool add_programmes(struct builder *builder, json_t *bare, struct additio
     }
     take_chosen(builder);
     decline_other_forms(builder, bare);
-    *out = adoption_finish(&builder->adoption);
+    *out = installer_finish(&builder->installer);
     for (size_t i = 0; i < builder->questions_len; i++) {
         if (!questions_fill(&builder->questions[i], out->content)) {
             LOG_WARN("a new station is refused: the answers do not fit a programme");
@@ -342,10 +342,10 @@ static bool answer_parts(const struct second_station *second, const struct setup
 static bool add_copies(struct builder *builder, const json_t *bare, struct addition *out)
 {
     const struct setup_order *order = builder->order;
-    struct adoption *adoption = &builder->adoption;
+    struct installer *installer = &builder->installer;
     struct second_station second;
     *out = (struct addition){json_copy((json_t *)bare), json_array(), json_array()};
-    bool is_made = second_begin(&second, adoption->examples, order->model, adoption->station);
+    bool is_made = second_begin(&second, installer->examples, order->model, installer->station);
     if (is_made) {
         struct second_part *parts = second_list_parts(&second, &order->answers, LANG_EN);
         json_object_update(out->content, second.objects);
@@ -353,7 +353,7 @@ static bool add_copies(struct builder *builder, const json_t *bare, struct addit
         is_made = answer_parts(&second, order, parts, out->content);
     }
     if (is_made) {
-        adoption_begin(adoption, adoption->examples, second.id, out->content);
+        installer_begin(installer, installer->examples, second.id, out->content);
         fit_to_station(builder, out->content);
     }
     second_fini(&second);
@@ -376,7 +376,7 @@ enum status setup_make_station(struct examples *examples, const struct setup_ord
     if (bare == NULL) {
         return ERR_PARSE;
     }
-    adoption_begin(&builder.adoption, examples, *station, bare);
+    installer_begin(&builder.installer, examples, *station, bare);
     struct nearby nearby = order->nearby;
     if (!(order->model != NULL ? add_copies(&builder, bare, out)
                                : add_programmes(&builder, bare, out)) ||

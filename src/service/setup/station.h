@@ -6,9 +6,9 @@
 
 #include "core/domain/calendar.h"
 #include "core/domain/member.h"
-#include "service/setup/adoption.h"
 #include "service/setup/answers.h"
 #include "service/setup/handling.h"
+#include "service/setup/installer.h"
 #include "service/setup/lacking.h"
 #include "service/setup/nearby.h"
 

@@ -27,21 +27,21 @@ static void add_taken(const struct examples *examples, const json_t *record,
     }
 }
 
-struct need *brought_list_missing(const struct adoption *adoption)
+struct need *brought_list_missing(const struct installer *installer)
 {
-    const struct examples *examples = adoption->examples;
+    const struct examples *examples = installer->examples;
     struct need *list = NULL;
-    json_t *records = origin_gather(adoption->content);
-    add_taken(examples, origin_find(records, adoption->station, ORIGIN_ALWAYS),
+    json_t *records = origin_gather(installer->content);
+    add_taken(examples, origin_find(records, installer->station, ORIGIN_ALWAYS),
               yaml_get(examples->plan, "always"), &list);
     for (size_t i = 0; i < examples->programmes_len; i++) {
         const struct programme *one = &examples->programmes[i];
-        add_taken(examples, origin_find(records, adoption->station, one->key), one->takes, &list);
+        add_taken(examples, origin_find(records, installer->station, one->key), one->takes, &list);
     }
     json_decref(records);
     for (struct example *one = examples->all; one != NULL; one = one->next) {
         const struct node *with = one->own == NULL ? yaml_get(one->node, "with") : NULL;
-        if (with != NULL && adoption_holds(adoption, with, true)) {
+        if (with != NULL && installer_holds(installer, with, true)) {
             add(examples, one, &list);
         }
     }

@@ -27,7 +27,7 @@ static json_t *detach(json_t *object, const char *list, size_t i)
     return entry;
 }
 
-static json_t *fill(const struct descendant *of, const json_t *version)
+static json_t *fill(const struct installed_copy *of, const json_t *version)
 {
     json_t *filled = json_copy((json_t *)version);
     const json_t *fields = json_object_get(version, "fields");
@@ -51,11 +51,11 @@ static json_t *fill(const struct descendant *of, const json_t *version)
     return filled;
 }
 
-static void carry(struct lineage *lineage, bool is_base)
+static void carry(struct base_versions *bases, bool is_base)
 {
-    struct arena *arena = lineage->editions->arena;
-    json_t *before = json_object(), *after = lineage_hold(lineage, json_object());
-    for (const struct descendant *one = lineage->all; one != NULL; one = one->next) {
+    struct arena *arena = bases->editions->arena;
+    json_t *before = json_object(), *after = base_versions_hold(bases, json_object());
+    for (const struct installed_copy *one = bases->all; one != NULL; one = one->next) {
         json_t *version = (json_t *)(is_base ? one->base : one->shipped);
         const char *name = arena_printf(arena, "%s/%s", one->kind, one->id);
         json_object_set(before, name, version);
@@ -64,7 +64,7 @@ static void carry(struct lineage *lineage, bool is_base)
                                                                            : json_incref(version));
     }
     follow_changes(before, after, FOLLOW_EVERYWHERE, arena);
-    for (struct descendant *one = lineage->all; one != NULL; one = one->next) {
+    for (struct installed_copy *one = bases->all; one != NULL; one = one->next) {
         if (one->base != one->shipped) {
             *(is_base ? &one->base : &one->shipped) = copy_object(after, one->kind, one->id);
         }
@@ -73,9 +73,9 @@ static void carry(struct lineage *lineage, bool is_base)
 }
 
 /* Whether a form of the same update has days in the example that it has not at the station. */
-static bool has_other_days(const struct lineage *lineage, const struct descendant *of)
+static bool has_other_days(const struct base_versions *bases, const struct installed_copy *of)
 {
-    for (const struct descendant *one = lineage->all; one != NULL; one = one->next) {
+    for (const struct installed_copy *one = bases->all; one != NULL; one = one->next) {
         const json_t *fields =
             str_equal(one->update, of->update) ? json_object_get(one->shipped, "fields") : NULL;
         for (size_t i = 0; i < json_array_size(fields); i++) {
@@ -91,14 +91,14 @@ static bool has_other_days(const struct lineage *lineage, const struct descendan
 }
 
 /* The sentences of kiosk-config may name the example's days, and the wizard's do not. */
-static void drop_days(struct lineage *lineage, struct descendant *one)
+static void drop_days(struct base_versions *bases, struct installed_copy *one)
 {
     static const char *const keys[] = {"line", "when"};
-    const struct examples *wizard = &lineage->editions->ways[EDITION_WIZARD];
+    const struct examples *wizard = &bases->editions->ways[EDITION_WIZARD];
     const struct example *twin = examples_find(
         wizard, arena_printf(wizard->arena, "%s/%s", one->example->section->key, one->example->id),
         NULL);
-    json_t *shipped = lineage_hold(lineage, json_copy((json_t *)one->shipped));
+    json_t *shipped = base_versions_hold(bases, json_copy((json_t *)one->shipped));
     for (size_t i = 0; twin != NULL && i < sizeof keys / sizeof keys[0]; i++) {
         const struct node *text = yaml_get(twin->node, keys[i]);
         json_object_del(shipped, keys[i]);
@@ -110,23 +110,23 @@ static void drop_days(struct lineage *lineage, struct descendant *one)
     one->shipped = shipped;
 }
 
-void facts_carry(struct lineage *lineage)
+void facts_carry(struct base_versions *bases)
 {
-    for (struct descendant *one = lineage->all; one != NULL; one = one->next) {
-        if (one->way == EDITION_FILES && one->base != one->shipped &&
-            has_other_days(lineage, one)) {
-            drop_days(lineage, one);
+    for (struct installed_copy *one = bases->all; one != NULL; one = one->next) {
+        if (one->way == EDITION_FILES && one->base != one->shipped && has_other_days(bases, one)) {
+            drop_days(bases, one);
         }
     }
-    carry(lineage, true);
-    carry(lineage, false);
+    carry(bases, true);
+    carry(bases, false);
 }
 
-bool facts_contradict(const struct lineage *lineage, const struct descendant *of, const char *key)
+bool facts_contradict(const struct base_versions *bases, const struct installed_copy *of,
+                      const char *key)
 {
-    const struct node *facts = yaml_first(yaml_get(lineage->editions->rules, "states"), key);
+    const struct node *facts = yaml_first(yaml_get(bases->editions->rules, "states"), key);
     /* A service states the facts of its event, which belongs to the same update. */
-    for (const struct descendant *one = lineage->all; facts != NULL && one != NULL;
+    for (const struct installed_copy *one = bases->all; facts != NULL && one != NULL;
          one = one->next) {
         bool is_related = one->own != NULL && str_equal(one->update, of->update);
         for (const struct node *fact = is_related ? facts : NULL; fact != NULL; fact = fact->next) {

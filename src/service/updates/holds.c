@@ -24,10 +24,10 @@ static void hold(const struct updates *updates, struct update_object *object, co
 static bool meets_plan(const struct updates *updates, const struct update_object *object,
                        const struct thing *planned)
 {
-    const struct descendant *of = object->of;
+    const struct installed_copy *of = object->of;
     bool is_of_object =
         str_equal(planned->kind, of->kind) && str_equal(planned->id, of->id) &&
-        !editions_is_fact(updates->lineage.editions, of->example->section, planned->key);
+        !editions_is_fact(updates->bases.editions, of->example->section, planned->key);
     for (const struct update_change *one = object->changes; one != NULL; one = one->next) {
         if ((is_of_object && str_equal(one->thing.item, planned->item)) ||
             (str_equal(one->thing.key, "ref") &&
@@ -91,8 +91,8 @@ static bool keeps_entries(const json_t *was, const json_t *now)
     return keeps;
 }
 
-/* It also compares the form's questions, options and urgencies. The days that a question offers
- * depend on the promise and on the manager's answers, so such a form is never sure. */
+/* The comparison includes the form's questions, options and urgencies. The days that a question
+ * offers depend on the promise and on the manager's answers, so such a form is never sure. */
 bool holds_keeps_answers(const json_t *was, const json_t *now)
 {
     static const char *const limits[] = {"kind",     "min",          "max",         "place",
@@ -124,13 +124,14 @@ bool holds_keeps_answers(const json_t *was, const json_t *now)
 static bool may_refuse(const struct updates *updates, const struct update_object *object,
                        const json_t *form)
 {
-    const struct descendant *of = object->of;
+    const struct installed_copy *of = object->of;
     if (of->own != form) {
         const json_t *shown = json_object_get(of->shipped, "shown");
         return str_equal(json_text(shown, LANG_ZH),
                          json_text(json_object_get(form, "name"), LANG_ZH));
     }
-    json_t *after = lineage_hold(&updates->lineage, json_copy((json_t *)updates->lineage.content));
+    json_t *after =
+        base_versions_hold(&updates->bases, json_copy((json_t *)updates->bases.content));
     for (const struct update_change *one = object->changes; one != NULL; one = one->next) {
         (void)copy_set(after, &one->thing, updates_merge(updates, one, true));
     }
@@ -140,7 +141,7 @@ static bool may_refuse(const struct updates *updates, const struct update_object
 
 static void hold_for_system(struct updates *updates, struct store *store, const struct api_key *key)
 {
-    const json_t *content = updates->lineage.content;
+    const json_t *content = updates->bases.content;
     const char *why = text_fmt(updates->wording.arena, updates->wording.lang,
                                MSG_CONTENT_UPDATE_HOLD_SYSTEM, key->name);
     struct query *row =

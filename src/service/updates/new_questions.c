@@ -2,7 +2,7 @@
 
 #include "base/str.h"
 
-static bool is_new(const struct question *question, const struct descendant *of,
+static bool is_new(const struct question *question, const struct installed_copy *of,
                    const json_t *after)
 {
     const struct example *example = question->example;
@@ -17,7 +17,7 @@ static bool is_new(const struct question *question, const struct descendant *of,
            question_find_value(of->versions[of->edition], cause, arena) == NULL;
 }
 
-static struct questions *select_new(const struct questions *all, const struct descendant *of,
+static struct questions *select_new(const struct questions *all, const struct installed_copy *of,
                                     const json_t *after)
 {
     struct arena *arena = all->examples->arena;
@@ -39,7 +39,7 @@ static struct questions *select_new(const struct questions *all, const struct de
 
 void new_questions_find(struct updates *updates, const json_t *after)
 {
-    const struct examples *examples = &updates->lineage.editions->ways[EDITION_WIZARD];
+    const struct examples *examples = &updates->bases.editions->ways[EDITION_WIZARD];
     for (size_t i = 0; i < examples->programmes_len; i++) {
         const struct questions all =
             questions_list(examples, &examples->programmes[i], updates->wording.lang);

@@ -62,17 +62,17 @@ static void record(const struct updates *updates, const struct update *update, b
                    json_t *content)
 {
     enum { NAME_MOST = 20 };
-    const struct lineage *lineage = &updates->lineage;
+    const struct base_versions *bases = &updates->bases;
     const struct wording *wording = &updates->wording;
-    const char *station = update->is_shared ? "" : lineage->station;
+    const char *station = update->is_shared ? "" : bases->station;
     const char *key = arena_printf(wording->arena, UPDATE_RECORD "%s", update->key);
     origin_set(content, station, key, "name",
                json_make_text(words_brief(wording, update->name[LANG_ZH], NAME_MOST),
                               words_brief(wording, update->name[LANG_EN], (size_t)2 * NAME_MOST)));
-    origin_set(content, station, key, "since", json_integer(lineage->since[update->is_shared]));
+    origin_set(content, station, key, "since", json_integer(bases->since[update->is_shared]));
     origin_set(content, station, key, "declined", is_declined ? json_string(update->stamp) : NULL);
     if (!is_declined) {
-        origin_set(content, station, key, "edition", json_integer(lineage->editions->current));
+        origin_set(content, station, key, "edition", json_integer(bases->editions->current));
     }
 }
 
@@ -91,7 +91,7 @@ static json_t *apply(const struct updates *updates, const json_t *before, size_t
 
 json_t *proposal_make(const struct updates *updates)
 {
-    json_t *content = apply(updates, updates->lineage.content, 1);
+    json_t *content = apply(updates, updates->bases.content, 1);
     for (const struct update *one = updates->all; one != NULL; one = one->next) {
         if (is_chosen(updates, one)) {
             record(updates, one, false, content);
@@ -109,7 +109,7 @@ json_t *proposal_make(const struct updates *updates)
 
 json_t *proposal_decline(const struct updates *updates, const struct update *update)
 {
-    json_t *content = json_copy((json_t *)updates->lineage.content);
+    json_t *content = json_copy((json_t *)updates->bases.content);
     record(updates, update, true, content);
     return content;
 }
@@ -216,7 +216,7 @@ static bool leave_out(const struct choosing *choosing, const struct content_prob
 static bool guard_privacy(const struct choosing *choosing, const json_t *after)
 {
     for (const struct update_object *one = choosing->updates->objects; one; one = one->next) {
-        const struct descendant *of = one->of;
+        const struct installed_copy *of = one->of;
         enum privacy_loss_kind loss =
             one->step == choosing->step
                 ? privacy_find_loss(NULL, of->own, copy_object(after, of->kind, of->id)).kind
@@ -330,7 +330,7 @@ static bool is_wanted(const struct update *one, const struct update *only)
 void proposal_choose(struct updates *updates, const struct update *only, bool may_edit_shared)
 {
     struct choosing choosing = {updates, may_edit_shared, only != NULL, .step = 1,
-                                .content = json_incref((json_t *)updates->lineage.content)};
+                                .content = json_incref((json_t *)updates->bases.content)};
     size_t n = 0, most = 0;
     for (const struct update *one = updates->all; one != NULL; one = one->next) {
         most++;

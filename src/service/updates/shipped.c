@@ -3,13 +3,13 @@
 #include <pthread.h>
 #include <stdlib.h>
 
-#include "service/setup/adoption.h"
+#include "service/setup/installer.h"
 
 struct shipped {
     const struct env *env;
     pthread_mutex_t mutex;
     struct arena arena;
-    enum status status; /* Once it is OK, the examples never change. */
+    enum status status; /* Once the status is OK, the examples never change. */
     struct examples examples;
     json_t *earlier; /* as in struct editions */
 };
@@ -33,7 +33,7 @@ void shipped_destroy(struct shipped *shipped)
 static void find_references(const struct examples *examples, struct example *list)
 {
     for (; list != NULL; list = list->next) {
-        (void)adoption_find_reference(examples, list, list->node);
+        (void)installer_find_reference(examples, list, list->node);
     }
 }
 

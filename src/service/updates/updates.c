@@ -10,12 +10,12 @@ const json_t *updates_merge(const struct updates *updates, const struct update_c
 {
     struct merge merge = {.rule = prevails ? MERGE_PREVAIL : MERGE_STRICT};
     const struct edit edit = {change->thing, change->base, change->shipped};
-    return lineage_hold(&updates->lineage, edit_merge_value(&merge, &edit, change->own));
+    return base_versions_hold(&updates->bases, edit_merge_value(&merge, &edit, change->own));
 }
 
 /* ---- the changes of one object ---- */
 
-static const json_t *list_edits(const struct updates *updates, const struct descendant *of,
+static const json_t *list_edits(const struct updates *updates, const struct installed_copy *of,
                                 const json_t *now)
 {
     const char *name = arena_printf(updates->wording.arena, "%s/%s", of->kind, of->id);
@@ -23,30 +23,30 @@ static const json_t *list_edits(const struct updates *updates, const struct desc
     json_t *edits = edits_between(updates->wording.features, before, after);
     for (size_t i = json_array_size(edits); i-- > 0;) {
         const char *key = edit_at(edits, i).thing.key;
-        if (editions_is_fact(updates->lineage.editions, of->example->section, key) ||
+        if (editions_is_fact(updates->bases.editions, of->example->section, key) ||
             str_equal(key, KEY_ORDER)) {
             json_array_remove(edits, i);
         }
     }
     json_decref(before);
     json_decref(after);
-    return lineage_hold(&updates->lineage, edits);
+    return base_versions_hold(&updates->bases, edits);
 }
 
-const json_t *updates_list_own_edits(const struct updates *updates, const struct descendant *of)
+const json_t *updates_list_own_edits(const struct updates *updates, const struct installed_copy *of)
 {
     return list_edits(updates, of, of->own);
 }
 
 /* A new object comes without the example's facts, unless it needs them. */
-static const json_t *make_new(const struct updates *updates, const struct descendant *of)
+static const json_t *make_new(const struct updates *updates, const struct installed_copy *of)
 {
     const struct section *section = of->example->section;
-    json_t *object = lineage_hold(&updates->lineage, json_copy((json_t *)of->shipped));
+    json_t *object = base_versions_hold(&updates->bases, json_copy((json_t *)of->shipped));
     for (size_t i = 0; i < section->shape->len; i++) {
         const struct rule *rule = &section->shape->rules[i];
         if (rule->presence == OPTIONAL &&
-            editions_is_fact(updates->lineage.editions, section, rule->key)) {
+            editions_is_fact(updates->bases.editions, section, rule->key)) {
             json_object_del(object, rule->key);
         }
     }
@@ -68,7 +68,7 @@ static bool has_tile(const json_t *menu, const char *id, const json_t *wanted)
 }
 
 /* Whether the new edition has a new tile in this one's place, for which the station has no room. */
-static bool gives_way(const struct descendant *of, const char *id)
+static bool gives_way(const struct installed_copy *of, const char *id)
 {
     const json_t *before = json_object_get(of->base, KEY_ORDER);
     for (size_t i = 0; i < json_array_size(before); i++) {
@@ -76,7 +76,7 @@ static bool gives_way(const struct descendant *of, const char *id)
         if (next != NULL && str_equal(json_word(json_array_get(before, i), "id"), id)) {
             return !has_tile(of->base, json_word(next, "id"), next) &&
                    !has_tile(of->own, json_word(next, "id"), next) &&
-                   !adoption_has_room(json_object_get(of->own, KEY_ORDER), next);
+                   !installer_has_room(json_object_get(of->own, KEY_ORDER), next);
         }
     }
     return false;
@@ -84,7 +84,7 @@ static bool gives_way(const struct descendant *of, const char *id)
 
 /* The layout of a home screen is the station's own. It gains a tile only for a new destination, and
  * loses one only to make room for that. */
-static bool is_layout(const struct descendant *of, const struct edit *edit)
+static bool is_layout(const struct installed_copy *of, const struct edit *edit)
 {
     if (edit->thing.key[0] != '\0') {
         return str_equal(edit->thing.key, "size");
@@ -93,7 +93,7 @@ static bool is_layout(const struct descendant *of, const struct edit *edit)
                              : has_tile(of->own, edit->thing.item, edit->now);
 }
 
-static bool applies(const struct updates *updates, const struct descendant *of,
+static bool applies(const struct updates *updates, const struct installed_copy *of,
                     const struct edit *edit)
 {
     /* Staff have entered the official holidays already. */
@@ -102,16 +102,16 @@ static bool applies(const struct updates *updates, const struct descendant *of,
         return false;
     }
     return edit_is_daily(updates->wording.features, edit) &&
-           edit_fit(updates->lineage.content, edit) != EDIT_IS_GONE &&
+           edit_fit(updates->bases.content, edit) != EDIT_IS_GONE &&
            !(edit->thing.item[0] != '\0' && is_layout(of, edit)) &&
-           !(edit->now != NULL && facts_contradict(&updates->lineage, of, edit->thing.key));
+           !(edit->now != NULL && facts_contradict(&updates->bases, of, edit->thing.key));
 }
 
 /* A new translation promises nothing new. Nor does dropping `when`: the timetable or the time limit
  * then speaks for itself. */
 static bool is_promise(const struct updates *updates, const struct edit *edit)
 {
-    const struct editions *editions = updates->lineage.editions;
+    const struct editions *editions = updates->bases.editions;
     const char *words = json_text(edit->now, LANG_ZH);
     bool is = editions_lists(editions, "promises", edit->thing.key) &&
               (words[0] != '\0' ? !str_equal(words, json_text(edit->was, LANG_ZH))
@@ -123,7 +123,7 @@ static bool is_promise(const struct updates *updates, const struct edit *edit)
 }
 
 static struct update_change *list_changes(const struct updates *updates,
-                                          const struct descendant *of)
+                                          const struct installed_copy *of)
 {
     const json_t *edits =
         list_edits(updates, of, of->own != NULL ? of->shipped : make_new(updates, of));
@@ -133,7 +133,8 @@ static struct update_change *list_changes(const struct updates *updates,
         struct update_change change = {
             .thing = edit.thing,
             .base = edit.was,
-            .own = lineage_hold(&updates->lineage, copy_get(updates->lineage.content, &edit.thing)),
+            .own =
+                base_versions_hold(&updates->bases, copy_get(updates->bases.content, &edit.thing)),
             .shipped = edit.now,
             .is_promise = is_promise(updates, &edit)};
         const json_t *taken = updates_merge(updates, &change, true);
@@ -168,15 +169,16 @@ static uint64_t hash_tree(uint64_t hash, const struct node *node)
     return hash;
 }
 
-/* It has the name of its service if it has just one, and otherwise that of its main object. */
-static void describe(const struct updates *updates, const struct descendant *first,
+/* An update has the name of its service if it has just one, and otherwise that of its main object.
+ */
+static void describe(const struct updates *updates, const struct installed_copy *first,
                      struct update *update)
 {
-    const struct editions *editions = updates->lineage.editions;
-    const struct descendant *named = first, *service = NULL;
+    const struct editions *editions = updates->bases.editions;
+    const struct installed_copy *named = first, *service = NULL;
     size_t services = 0;
     uint64_t stamp = 0;
-    for (const struct descendant *one = updates->lineage.all; one != NULL; one = one->next) {
+    for (const struct installed_copy *one = updates->bases.all; one != NULL; one = one->next) {
         if (!str_equal(one->update, update->key)) {
             continue;
         }
@@ -206,10 +208,10 @@ static void describe(const struct updates *updates, const struct descendant *fir
     update->icon = is_guide ? "stamp" : is_of_kind ? "" : json_word(object, "icon");
     update->stamp = arena_printf(editions->arena, "s%08x", (unsigned)(stamp >> 32));
     update->is_declined = str_equal(
-        json_word(lineage_find_record(&updates->lineage, first), "declined"), update->stamp);
+        json_word(base_versions_find_record(&updates->bases, first), "declined"), update->stamp);
 }
 
-static struct update *find_or_add(struct updates *updates, const struct descendant *of)
+static struct update *find_or_add(struct updates *updates, const struct installed_copy *of)
 {
     struct update *update = updates_find(updates, of->update), **at = &updates->all;
     if (update != NULL) {
@@ -271,12 +273,12 @@ enum status updates_list(struct editions *editions, const char *station, const j
     const struct examples *examples = &editions->ways[EDITION_WIZARD];
     struct update_object **tail = &out->objects;
     *out = (struct updates){0};
-    lineage_trace(editions, station, content, &out->lineage);
-    facts_carry(&out->lineage);
-    json_t *named = lineage_hold(&out->lineage, json_copy((json_t *)content));
+    base_versions_find(editions, station, content, &out->bases);
+    facts_carry(&out->bases);
+    json_t *named = base_versions_hold(&out->bases, json_copy((json_t *)content));
     out->wording =
         (struct wording){examples->features, named, lang, examples->today, editions->arena};
-    for (struct descendant *one = out->lineage.all; one != NULL; one = one->next) {
+    for (struct installed_copy *one = out->bases.all; one != NULL; one = one->next) {
         struct update_change *changes = one->base != one->shipped ? list_changes(out, one) : NULL;
         if (changes == NULL) {
             continue;
@@ -304,5 +306,5 @@ enum status updates_list(struct editions *editions, const char *station, const j
 
 void updates_fini(struct updates *updates)
 {
-    lineage_fini(&updates->lineage);
+    base_versions_fini(&updates->bases);
 }

@@ -1,11 +1,11 @@
-/* The corrections of the shipped content that one station lacks. An update is what a manager takes
- * or declines at once, such as a service with its form. assets/setup/updates.yaml has the rules.
- * Nothing is stored here; service/updates/proposal.h makes the content to be published. */
+/* Lists the corrections of the shipped content that one station lacks. An update is what a manager
+ * takes or declines at once, such as a service with its form. assets/setup/updates.yaml has the
+ * rules. Nothing is stored here; service/updates/proposal.h makes the content to be published. */
 #ifndef SERVICE_UPDATES_UPDATES_H
 #define SERVICE_UPDATES_UPDATES_H
 
 #include "core/content/diff/words.h"
-#include "service/updates/lineage.h"
+#include "service/updates/base_versions.h"
 
 /* One key, tile or new object. */
 struct update_change {
@@ -22,7 +22,7 @@ struct update_change {
 };
 
 struct update_object {
-    const struct descendant *of;
+    const struct installed_copy *of;
     struct update *update; /* NULL if it only comes with an object that refers to it */
     struct update_change *changes;
     const char *own_key; /* of its usual update, if it comes with the errands instead; or NULL */
@@ -49,7 +49,7 @@ struct update {
 
 /* It lies in the editions' arena, and must not be moved. */
 struct updates {
-    struct lineage lineage;
+    struct base_versions bases;
     struct wording wording; /* knows the new objects too */
     struct update *all;     /* The urgent ones come first, and then the shared ones. */
     struct update_object *objects;
@@ -66,6 +66,7 @@ struct update *updates_find(const struct updates *updates, const char *key);
 const json_t *updates_merge(const struct updates *updates, const struct update_change *change,
                             bool prevails);
 /* Returns the edits by which staff have changed the object. They belong to the updates. */
-const json_t *updates_list_own_edits(const struct updates *updates, const struct descendant *of);
+const json_t *updates_list_own_edits(const struct updates *updates,
+                                     const struct installed_copy *of);
 
 #endif

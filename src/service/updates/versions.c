@@ -35,29 +35,29 @@ int versions_score_value(const json_t *own, const json_t *shipped, bool is_text)
     return score;
 }
 
-static bool is_compared(const struct lineage *lineage, const struct descendant *one,
+static bool is_compared(const struct base_versions *bases, const struct installed_copy *one,
                         const char *key)
 {
     const struct section *section = one->example->section;
     return !str_equal(key, "id") && rule_find(section->shape, key) != NULL &&
-           !editions_is_fact(lineage->editions, section, key);
+           !editions_is_fact(bases->editions, section, key);
 }
 
-const json_t *versions_strip(const struct lineage *lineage, const struct descendant *one,
+const json_t *versions_strip(const struct base_versions *bases, const struct installed_copy *one,
                              const json_t *object)
 {
-    json_t *keys = lineage_hold(lineage, json_object()), *value;
+    json_t *keys = base_versions_hold(bases, json_object()), *value;
     const char *key;
     json_object_foreach((json_t *)object, key, value)
     {
-        if (is_compared(lineage, one, key)) {
+        if (is_compared(bases, one, key)) {
             json_object_set_nocheck(keys, key, value);
         }
     }
     return keys;
 }
 
-bool versions_equal(const struct lineage *lineage, const struct descendant *one,
+bool versions_equal(const struct base_versions *bases, const struct installed_copy *one,
                     const json_t *version)
 {
     const char *key;
@@ -66,7 +66,7 @@ bool versions_equal(const struct lineage *lineage, const struct descendant *one,
     json_object_foreach((json_t *)version, key, value)
     {
         const json_t *own = json_object_get(one->compared, key);
-        if (own != NULL ? !json_equal(own, value) : is_compared(lineage, one, key)) {
+        if (own != NULL ? !json_equal(own, value) : is_compared(bases, one, key)) {
             return false;
         }
         same += own != NULL;
@@ -98,11 +98,11 @@ bool versions_have_same_entries(const json_t *a, const json_t *b)
 
 /* ---- the versions of one object ---- */
 
-json_t *versions_make(const struct lineage *lineage, const struct descendant *one, int edition,
-                      struct node *earlier)
+json_t *versions_make(const struct base_versions *bases, const struct installed_copy *one,
+                      int edition, struct node *earlier)
 {
-    struct adoption adoption = lineage->adoptions[one->way];
-    struct examples examples = *adoption.examples;
+    struct installer installer = bases->installers[one->way];
+    struct examples examples = *installer.examples;
     struct example example = *one->example;
     example.own = one->id;
     if (earlier != NULL) {
@@ -111,73 +111,75 @@ json_t *versions_make(const struct lineage *lineage, const struct descendant *on
     }
     /* An earlier edition has been reworded already, and the wizard rewords no shared object. */
     if (earlier != NULL || one->is_shared || one->is_copy) {
-        examples.plan = lineage->editions->ways[EDITION_FILES].plan;
-        adoption.examples = &examples;
+        examples.plan = bases->editions->ways[EDITION_FILES].plan;
+        installer.examples = &examples;
     }
-    json_t *object = adoption_make_object(&adoption, &example);
-    json_object_set_new(object, "station", json_string(one->is_shared ? "" : lineage->station));
+    json_t *object = installer_make_object(&installer, &example);
+    json_object_set_new(object, "station", json_string(one->is_shared ? "" : bases->station));
     if (one->is_copy) {
         json_object_set_new(object, "replaces", json_string(one->example->id));
     }
     if (handling_changes(one->handling, object)) {
-        handling_fit_form(&lineage->kinds, one->example, one->handling,
-                          editions_find_fitting(lineage->editions, edition), object,
-                          lineage->editions->arena);
+        handling_fit_form(&bases->kinds, one->example, one->handling,
+                          editions_find_fitting(bases->editions, edition), object,
+                          bases->editions->arena);
     }
-    return lineage_hold(lineage, object);
+    return base_versions_hold(bases, object);
 }
 
 /* Returns whether the object is as that edition has it. `earlier` is as for versions_make. */
-static bool score_version(const struct lineage *lineage, struct descendant *one, int edition,
-                          struct node *earlier)
+static bool score_version(const struct base_versions *bases, struct installed_copy *one,
+                          int edition, struct node *earlier)
 {
-    one->versions[edition] = versions_make(lineage, one, edition, earlier);
+    one->versions[edition] = versions_make(bases, one, edition, earlier);
     one->scores[edition] = versions_score_value(one->compared, one->versions[edition], false);
-    return versions_equal(lineage, one, one->versions[edition]);
+    return versions_equal(bases, one, one->versions[edition]);
 }
 
-bool versions_score_current(const struct lineage *lineage, struct descendant *one)
+bool versions_score_current(const struct base_versions *bases, struct installed_copy *one)
 {
-    one->compared = versions_strip(lineage, one, one->own);
-    return score_version(lineage, one, lineage->editions->current, NULL);
+    one->compared = versions_strip(bases, one, one->own);
+    return score_version(bases, one, bases->editions->current, NULL);
 }
 
-void versions_score_earlier(const struct lineage *lineage, struct descendant *one)
+void versions_score_earlier(const struct base_versions *bases, struct installed_copy *one)
 {
     struct node *trees[EDITIONS_MAX];
     bool is_found = false;
-    editions_find_earlier(lineage->editions, one->way, one->example, trees);
-    for (int n = lineage->editions->current - 1; n > 0; n--) {
+    editions_find_earlier(bases->editions, one->way, one->example, trees);
+    for (int n = bases->editions->current - 1; n > 0; n--) {
         /* The words of a fitted form may have changed although its example has not. */
         if (trees[n] != NULL && trees[n] == trees[n + 1] &&
             (one->handling == HANDLING_ANY_HOUR || is_found)) {
             one->versions[n] = one->versions[n + 1];
             one->scores[n] = one->scores[n + 1];
         } else if (trees[n] != NULL && !is_found) {
-            is_found = score_version(lineage, one, n, trees[n]);
+            is_found = score_version(bases, one, n, trees[n]);
         }
     }
 }
 
-int versions_find_closest(const struct lineage *lineage, const struct descendant *one, int least)
+int versions_find_closest(const struct base_versions *bases, const struct installed_copy *one,
+                          int least)
 {
-    int best = lineage->editions->current;
+    int best = bases->editions->current;
     for (int n = best - 1; n >= least; n--) {
         best = one->versions[n] != NULL && one->scores[n] >= one->scores[best] ? n : best;
     }
     return best;
 }
 
-bool versions_is_later(const struct lineage *lineage, const struct descendant *one, int edition)
+bool versions_is_later(const struct base_versions *bases, const struct installed_copy *one,
+                       int edition)
 {
-    struct descendant scored = *one;
+    struct installed_copy scored = *one;
     if (one->versions[edition] == NULL) {
         struct node *trees[EDITIONS_MAX];
-        editions_find_earlier(lineage->editions, one->way, one->example, trees);
+        editions_find_earlier(bases->editions, one->way, one->example, trees);
         if (trees[edition] == NULL) {
             return false;
         }
-        (void)score_version(lineage, &scored, edition, trees[edition]);
+        (void)score_version(bases, &scored, edition, trees[edition]);
     }
-    return scored.scores[versions_find_closest(lineage, &scored, edition)] > scored.scores[edition];
+    return scored.scores[versions_find_closest(bases, &scored, edition)] > scored.scores[edition];
 }

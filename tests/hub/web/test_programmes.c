@@ -262,15 +262,15 @@ static void check_reachable(const char *key, const json_t *bare, json_t *content
 
 static void test_each_is_reachable_alone(void)
 {
-    struct adoption adoption;
+    struct installer installer;
     json_t *bare = read_content();
     for (size_t i = 0; i < examples.programmes_len; i++) {
-        adoption_begin(&adoption, &examples, station, bare);
-        if (adoption_has(&adoption, &examples.programmes[i])) {
+        installer_begin(&installer, &examples, station, bare);
+        if (installer_has(&installer, &examples.programmes[i])) {
             continue;
         }
-        adoption_take(&adoption, &examples.programmes[i]);
-        struct addition addition = adoption_finish(&adoption);
+        installer_take(&installer, &examples.programmes[i]);
+        struct addition addition = installer_finish(&installer);
         check_reachable(examples.programmes[i].key, bare, addition.content);
         addition_fini(&addition);
     }
@@ -316,9 +316,9 @@ static void test_the_editor(bool is_all)
     const char *sections = "";
     json_t *bare = read_content();
     struct batch batch = {0};
-    struct adoption adoption;
-    adoption_begin(&adoption, &examples, station, bare);
-    const struct installed_list had = installed_list(&adoption);
+    struct installer installer;
+    installer_begin(&installer, &examples, station, bare);
+    const struct installed_list had = installed_list(&installer);
     for (size_t i = 0; i < examples.programmes_len; i++) {
         const char *key = examples.programmes[i].key;
         const char *section = arena_strndup(&arena, key, strcspn(key, "."));

@@ -9,7 +9,7 @@
 #include "core/content/load/key_forms.h"
 #include "core/store/revision.h"
 #include "service/registry/features.h"
-#include "service/setup/adoption.h"
+#include "service/setup/installer.h"
 #include "service/setup/questions.h"
 #include "support/check.h"
 #include "support/world.h"
@@ -89,12 +89,12 @@ static struct answer find_answer(const struct question *question, int round)
     return (struct answer){"", "", ""};
 }
 
-static json_t *adopt(const json_t *content, const struct programme *programme)
+static json_t *install(const json_t *content, const struct programme *programme)
 {
-    struct adoption adoption;
-    adoption_begin(&adoption, &examples, STATION, content);
-    adoption_take(&adoption, programme);
-    struct addition addition = adoption_finish(&adoption);
+    struct installer installer;
+    installer_begin(&installer, &examples, STATION, content);
+    installer_take(&installer, programme);
+    struct addition addition = installer_finish(&installer);
     json_t *after = json_incref(addition.content);
     addition_fini(&addition);
     return after;
@@ -202,7 +202,7 @@ static void check_screens(const json_t *added, const struct questions *questions
     }
 }
 
-static void check_adopted(const json_t *content, const struct questions *questions, int round)
+static void check_installed(const json_t *content, const struct questions *questions, int round)
 {
     json_t *added = json_object(), *object;
     const char *name;
@@ -242,7 +242,7 @@ static void change_answer(const struct programme *programme, size_t place, json_
 static size_t try_programme(const struct programme *programme)
 {
     struct questions questions = questions_list(&examples, programme, LANG_ZH);
-    json_t *edition = adopt(bare, programme), *content = json_copy(edition);
+    json_t *edition = install(bare, programme), *content = json_copy(edition);
     bool needs_answers = false;
     for (size_t i = 0; i < questions.n; i++) {
         needs_answers = needs_answers || questions.all[i].typed == NULL;
@@ -261,12 +261,12 @@ static size_t try_programme(const struct programme *programme)
     }
     fill(&questions, content);
     CHECK_STR(questions_summarise(&questions, NULL), questions_summarise(&questions, content));
-    check_adopted(content, &questions, 0);
+    check_installed(content, &questions, 0);
     for (size_t i = 0; i < questions.n; i++) {
         change_answer(programme, i, content);
     }
     if (questions.n > 0) {
-        check_adopted(content, &questions, 1);
+        check_installed(content, &questions, 1);
     }
     json_decref(edition);
     json_decref(content);
@@ -289,16 +289,16 @@ static void test_every_programme(void)
 /* Some tiles and objects come only with several programmes. */
 static void test_all_together(void)
 {
-    struct adoption adoption;
+    struct installer installer;
     const char *name;
     json_t *object;
-    adoption_begin(&adoption, &examples, STATION, bare);
+    installer_begin(&installer, &examples, STATION, bare);
     for (size_t i = 0; i < examples.programmes_len; i++) {
         if (!examples.programmes[i].is_dropped) {
-            adoption_take(&adoption, &examples.programmes[i]);
+            installer_take(&installer, &examples.programmes[i]);
         }
     }
-    struct addition addition = adoption_finish(&adoption);
+    struct addition addition = installer_finish(&installer);
     json_object_foreach(addition.content, name, object)
     {
         if (!copy_is_of_kind(name, "service") && !copy_is_of_kind(name, "broadcast") &&
@@ -369,7 +369,7 @@ static void test_summaries(void)
         for (struct question *one = questions.all; one < questions.all + questions.n; one++) {
             one->typed = one->type == QUESTION_TURNS ? "" : one->typed;
         }
-        json_t *content = adopt(bare, questions.programme);
+        json_t *content = install(bare, questions.programme);
         fill(&questions, content);
         CHECK_STR(questions_summarise(&questions, content),
                   FORMAT("%s 10:05–12:05，甲字房；17 元，每位 30 分钟", cases[i][1]));
@@ -384,9 +384,9 @@ static void test_a_confidential_form_keeps_its_cover(void)
 {
     struct questions questions;
     (void)answer_with(&questions, "requests.appointment", "limit", "working-days:5");
-    json_t *first = adopt(bare, questions.programme);
+    json_t *first = install(bare, questions.programme);
     fill(&questions, first);
-    json_t *both = adopt(first, examples_find_programme(&examples, "services.mediation"));
+    json_t *both = install(first, examples_find_programme(&examples, "services.mediation"));
     CHECK(answer_with(&questions, "services.mediation", "limit", "") == NULL);
     fill(&questions, both);
     const json_t *form = copy_object(both, "request", STATION "-mediation");
@@ -410,7 +410,8 @@ static json_t *make_bare_station(void)
             json_object_del(copy, name);
         }
     }
-    json_t *station = adopt(copy, &(struct programme){.takes = yaml_get(examples.plan, "always")});
+    json_t *station =
+        install(copy, &(struct programme){.takes = yaml_get(examples.plan, "always")});
     json_decref(copy);
     return station;
 }

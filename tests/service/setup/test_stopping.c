@@ -28,17 +28,17 @@ static void read_examples(void)
               OK);
 }
 
-static struct adoption begin(const json_t *on)
+static struct installer begin(const json_t *on)
 {
-    struct adoption adoption;
-    adoption_begin(&adoption, &examples, "demo", on);
-    return adoption;
+    struct installer installer;
+    installer_begin(&installer, &examples, "demo", on);
+    return installer;
 }
 
 static bool runs(const char *key)
 {
-    struct adoption adoption = begin(content);
-    const struct installed *row = installed_find(installed_list(&adoption), key);
+    struct installer installer = begin(content);
+    const struct installed *row = installed_find(installed_list(&installer), key);
     return row != NULL && !row->is_stopped;
 }
 
@@ -46,9 +46,9 @@ static bool runs(const char *key)
 static size_t turn(enum direction direction, const char *key)
 {
     struct arena scratch = {0};
-    struct adoption adoption = begin(content);
+    struct installer installer = begin(content);
     struct addition change =
-        direction == STOP ? stopping_stop(&adoption, key, "Li") : stopping_start(&adoption, key);
+        direction == STOP ? stopping_stop(&installer, key, "Li") : stopping_start(&installer, key);
     json_t *edits = edits_between(mechanisms, content, change.content);
     json_decref(edits_merge(content, edits));
     struct content_problems problems =
@@ -76,8 +76,8 @@ static void reset(void)
 
 static void check_all_comes_back(const char *what)
 {
-    struct adoption adoption = begin(content);
-    struct installed_list list = installed_list(&adoption);
+    struct installer installer = begin(content);
+    struct installed_list list = installed_list(&installer);
     for (size_t i = 0; i < list.len; i++) {
         if (list.all[i].is_stopped && !runs(list.all[i].key)) {
             CHECK_INT(turn(START, list.all[i].key), 0);
@@ -97,8 +97,8 @@ static void check_all_comes_back(const char *what)
 
 static void test_each_alone(bool is_all)
 {
-    struct adoption adoption = begin(demo);
-    struct installed_list list = installed_list(&adoption);
+    struct installer installer = begin(demo);
+    struct installed_list list = installed_list(&installer);
     uint64_t tried = 0;
     size_t n = 0;
     for (const struct installed *row = list.all; row < list.all + list.len; row++) {
@@ -236,8 +236,8 @@ static void test_edits_before_a_dated_stop_return(bool is_large)
         {.id = "later", .station = "demo", .state = PUBLICATION_IN_FORCE}};
     /* The draft that stops it has an edit of its own. */
     set_word((struct thing){"service", "haircut", "", "who"}, "王师傅");
-    struct adoption adoption = begin(content);
-    struct addition change = stopping_stop(&adoption, "services.haircut", "Li");
+    struct installer installer = begin(content);
+    struct addition change = stopping_stop(&installer, "services.haircut", "Li");
     rows[0].edits = edits_between(mechanisms, demo, change.content);
     if (is_large) {
         struct thing whole = {"service", "haircut", "", ""};
@@ -284,8 +284,8 @@ static void test_a_damaged_record_loses_nothing(void)
     (void)turn(STOP, "series.clay-time");
     origin_set(content, "demo", "series.clay-time", "kept",
                json_pack("[s, s]", "{\"of\":", "{\"of\":\"series/clay-time\",\"value\":3}"));
-    struct adoption adoption = begin(content);
-    struct addition change = stopping_start(&adoption, "series.clay-time");
+    struct installer installer = begin(content);
+    struct addition change = stopping_start(&installer, "series.clay-time");
     CHECK(json_equal(change.content, content));
     addition_fini(&change);
 }

@@ -239,7 +239,7 @@ static void test_calendars(void)
         json_pack("{s:s, s:s, s:s}", "name", "站庆", "from", "2028-11-11", "until", "2028-11-11"));
     CHECK_STR(list("demo"), " shared.calendar.2028 shared.calendar.2099");
     proposal_choose(&updates, NULL, false);
-    CHECK(json_equal(lineage_hold(&updates.lineage, proposal_make(&updates)), content));
+    CHECK(json_equal(base_versions_hold(&updates.bases, proposal_make(&updates)), content));
     take_all();
     CHECK(json_is_true(get("calendar/2028", "announced")));
     CHECK_INT(json_array_size(get("calendar/2028", "holidays")), holidays);
@@ -273,10 +273,10 @@ static void take_old(struct examples *old, struct example *example)
     }
     example->own =
         arena_printf(&arena, "s1-%s", example->id + (str_starts(example->id, "demo-") ? 5 : 0));
-    (void)adoption_find_reference(old, example, example->node);
+    (void)installer_find_reference(old, example, example->node);
     for (const struct reference *one = example->references;
          one != NULL && example->section->kind != CONTENT_MENU; one = one->next) {
-        take_old(old, adoption_resolve(old, one));
+        take_old(old, installer_resolve(old, one));
     }
 }
 
@@ -285,13 +285,13 @@ static void make_old_station(int edition, const char *names)
 {
     struct examples *old = &editions.ways[EDITION_WIZARD];
     struct node *trees[EDITIONS_MAX];
-    struct adoption adoption;
+    struct installer installer;
     json_t *station = json_deep_copy(json_object_get(content, "station/demo"));
     json_object_set_new(station, "id", json_string("s1"));
     json_object_del(station, "check_in");
     json_object_clear(content);
     json_object_set_new(content, "station/s1", station);
-    adoption_begin(&adoption, old, "s1", content);
+    installer_begin(&installer, old, "s1", content);
     old->plan = editions.ways[EDITION_FILES].plan;
     for (struct example *one = old->all; one != NULL; one = one->next) {
         editions_find_earlier(&editions, EDITION_WIZARD, one, trees);
@@ -306,7 +306,7 @@ static void make_old_station(int edition, const char *names)
         take_old(old, examples_find(old, name, NULL));
     }
     for (struct example *one = old->all; one != NULL; one = one->next) {
-        json_t *object = one->own != NULL ? adoption_make_object(&adoption, one) : NULL;
+        json_t *object = one->own != NULL ? installer_make_object(&installer, one) : NULL;
         bool is_jot = json_is_true(json_object_get(object, "for_staff"));
         const char *kind = content_kind_word(is_jot ? CONTENT_JOT : one->section->kind);
         if (object != NULL) {
@@ -405,7 +405,7 @@ static void begin_old_station(int edition, const char *names)
 
 static const json_t *drop_days(const json_t *list)
 {
-    json_t *copy = lineage_hold(&updates.lineage, json_deep_copy(list));
+    json_t *copy = base_versions_hold(&updates.bases, json_deep_copy(list));
     for (size_t i = 0; i < json_array_size(copy); i++) {
         json_object_del(json_array_get(copy, i), "weekdays");
     }
@@ -413,7 +413,7 @@ static const json_t *drop_days(const json_t *list)
 }
 
 /* The facts and a question's days are the station's own, and so is the layout of a home screen. */
-static void compare_with_shipped(int edition, const struct descendant *one)
+static void compare_with_shipped(int edition, const struct installed_copy *one)
 {
     const struct section *section = one->example->section;
     for (size_t i = 0; section->kind != CONTENT_MENU && i < section->shape->len; i++) {
@@ -437,7 +437,7 @@ static void test_the_first_wizards_end_like_today(void)
             take_all();
         }
         CHECK_STR(list("s1"), "");
-        for (const struct descendant *one = updates.lineage.all; one != NULL; one = one->next) {
+        for (const struct installed_copy *one = updates.bases.all; one != NULL; one = one->next) {
             /* A home screen with every tile is too full to change, so it keeps the old page. */
             if (one->own != NULL && !str_equal(one->example->id, "policies")) {
                 compare_with_shipped(edition, one);

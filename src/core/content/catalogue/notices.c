@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/ended.h"
@@ -176,11 +177,6 @@ static const char *drop_spaces(const char *text, struct arena *arena)
     return kept;
 }
 
-static bool is_digit(char letter)
-{
-    return letter >= '0' && letter <= '9';
-}
-
 /* Ways to write one day, and the words that give them another meaning. Bars divide each list. */
 struct spellings {
     const char *all, *not_after, *not_before;
@@ -223,8 +219,8 @@ static const char *write_digits(const char *text, struct arena *arena)
 /* 5日 is not found in 15日, 15日 not in 2月15日, 周五 not in 每周五, and 15号 not in 15号楼. */
 static bool stands_alone(const char *text, const char *at, size_t len, struct spellings spellings)
 {
-    bool is_part = (at > text && is_digit(at[-1]) && is_digit(at[0])) ||
-                   (is_digit(at[len]) && is_digit(at[len - 1]));
+    bool is_part = (at > text && ascii_is_digit(at[-1]) && ascii_is_digit(at[0])) ||
+                   (ascii_is_digit(at[len]) && ascii_is_digit(at[len - 1]));
     for (const char *word = spellings.not_after; *word != '\0'; word = next_entry(word)) {
         size_t n = strcspn(word, "|");
         is_part = is_part || ((size_t)(at - text) >= n && strncasecmp(at - n, word, n) == 0);

@@ -3,15 +3,7 @@
 #include <stddef.h>
 #include <string.h>
 
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
-}
-
-static bool is_letter(char c)
-{
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-}
+#include "base/ascii.h"
 
 /* Returns where the phrase ends if the text begins with it, or NULL. Spaces and case do not count.
  */
@@ -31,7 +23,8 @@ static const char *match_one(const char *text, const char *phrase, size_t len, i
             for (*number = 0; digits > 0; digits--) {
                 *number = *number * 10 + (*text++ - '0');
             }
-        } else if (*text == phrase[i] || (is_letter(*text) && (*text | CASE_BIT) == phrase[i])) {
+        } else if (*text == phrase[i] ||
+                   (ascii_is_letter(*text) && (*text | CASE_BIT) == phrase[i])) {
             text++;
         } else {
             return NULL;
@@ -44,8 +37,8 @@ static const char *match_one(const char *text, const char *phrase, size_t len, i
 static const char *match(const char *start, const char *at, const char *phrases, int64_t *number)
 {
     const char *longest = NULL;
-    bool is_in_word = at > start && is_letter(at[-1]) && is_letter(*at);
-    if (at > start && is_digit(*at) && (is_digit(at[-1]) || at[-1] == '.')) {
+    bool is_in_word = at > start && ascii_is_letter(at[-1]) && ascii_is_letter(*at);
+    if (at > start && ascii_is_digit(*at) && (ascii_is_digit(at[-1]) || at[-1] == '.')) {
         return NULL;
     }
     for (size_t len = 0;; phrases += len + 1) {
@@ -54,7 +47,7 @@ static const char *match(const char *start, const char *at, const char *phrases,
         const char *end = len > 0 ? match_one(at, phrases, len, &found) : NULL;
         if (end != NULL && (longest == NULL || end > longest) &&
             (memchr(phrases, '#', len) != NULL ||
-             !(is_in_word || (is_letter(*at) && is_letter(*end))))) {
+             !(is_in_word || (ascii_is_letter(*at) && ascii_is_letter(*end))))) {
             longest = end;
             *number = found;
         }

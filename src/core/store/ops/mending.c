@@ -116,7 +116,7 @@ static void revive(struct store *store, struct mending *mending, int64_t n,
     mending->revived += a.verdict.code != VERDICT_PARKED;
     if (db_status(store->db) == ERR_DB) {
         json_object_set(mending->verdicts, parked->id, json_false());
-        mending->has_culprit = true;
+        mending->has_failed_op = true;
     }
     body_fini(&a.body);
     store_forget_judged(store);
@@ -139,7 +139,9 @@ static bool revive_if_known(struct store *store, struct mending *mending, int64_
     }
     struct apply_context context = {.arrived_at = parked->arrived_at,
                                     .recorded = is_recorded ? &recorded : NULL};
-    if (is_recorded || str_equal(parked->op.kiosk, "hub")) { /* It was proved when it first came. */
+    if (is_recorded ||
+        str_equal(parked->op.kiosk,
+                  "hub")) { /* The op's signature was checked when the op first arrived. */
         bool is_signed = op_is_of_staff(store, (enum op_kind)kind) && body.by[0] != '\0' &&
                          str_copy(member, sizeof member, body.by);
         context.proof = PROOF_GENUINE;

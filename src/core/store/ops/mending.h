@@ -1,6 +1,7 @@
-/* An older release that works on a hub's log parks the ops that it does not know, and applies
- * others by its own rules and without the keys that it cannot read. Mending is a rebuild that gives
- * each parked op its effect at its own turn, and tells the kiosks what has changed. */
+/* Repairs a hub's tables after an older release has worked on its log. An older release that works
+ * on the log parks the ops that it does not know, and applies others by its own rules and without
+ * the keys that it cannot read. Mending is a rebuild that gives each parked op its effect at its
+ * own turn, and tells the kiosks what has changed. */
 #ifndef CORE_STORE_OPS_MENDING_H
 #define CORE_STORE_OPS_MENDING_H
 
@@ -19,7 +20,7 @@ struct mending {
                   struct apply_context *context, char member[CONTENT_ID_SIZE]);
     /* The results: */
     size_t revived;
-    bool has_culprit; /* The tables did not take an op. It now stays parked, so try again. */
+    bool has_failed_op; /* Applying an op failed. That op now stays parked, so try again. */
 };
 
 /* All of these run inside a batch. */

@@ -83,7 +83,7 @@ static bool is_found(const struct examples *examples, const struct programme *pr
 static const char *link_form(const struct programme_page *page, const char *key)
 {
     return arena_printf(page->turn->arena, COUNTER_ROOT PROGRAMMES_FORM "%s?station=%s", key,
-                        page->adoption.station);
+                        page->installer.station);
 }
 
 static void put_offer(const struct programme_page *page, struct html *html,
@@ -133,7 +133,7 @@ void programme_put_search(const struct programme_page *page, struct html *html, 
         "%s\">%s<input type=\"search\" name=\"words\" aria-label=\"%s\" placeholder=\"%s\"%a>",
         ENCODED(anchor), markup_icon(html, "search"), html_say(html, label), html_say(html, label),
         html_attribute(html, "value", turn_query(page->turn, "words")));
-    html_hidden(html, "station", page->adoption.station);
+    html_hidden(html, "station", page->installer.station);
     html_write(html, "</form></div>");
 }
 
@@ -244,7 +244,7 @@ void programmes_put_found(struct turn *turn, struct html *html, const char *stat
                           const char *typed)
 {
     enum { ROWS_MAX = 5 };
-    struct programme_page page = {.turn = turn, .adoption.station = station};
+    struct programme_page page = {.turn = turn, .installer.station = station};
     if (shipped_read_examples(turn->counter->shipped, turn->store, turn->lang, turn->arena,
                               &page.examples) != OK) {
         html_write(html, "<li>%s</li>", html_say(html, MSG_PROGRAMMES_UNREADABLE));

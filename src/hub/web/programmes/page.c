@@ -34,10 +34,10 @@ bool programme_enter(struct turn *turn, struct programme_page *page)
         return false;
     }
     const struct sitting *sitting = page->place.sitting;
-    adoption_begin(&page->adoption, &page->examples, sitting->station,
-                   objects_content(sitting->studio));
+    installer_begin(&page->installer, &page->examples, sitting->station,
+                    objects_content(sitting->studio));
     page->station = catalogue_find_station(store_catalogue(turn->store), sitting->station);
-    page->list = installed_list(&page->adoption);
+    page->list = installed_list(&page->installer);
     turn->query = strchr(place_start(&page->place), '?');
     return true;
 }
@@ -45,18 +45,18 @@ bool programme_enter(struct turn *turn, struct programme_page *page)
 const char *programme_address(const struct programme_page *page, const char *key, const char *tail)
 {
     return arena_printf(page->turn->arena, COUNTER_ROOT PROGRAMMES_ROOT "/%s%s?station=%s", key,
-                        tail, page->adoption.station);
+                        tail, page->installer.station);
 }
 
 const char *programme_list_address(const struct programme_page *page, const char *parameter)
 {
     return arena_printf(page->turn->arena, COUNTER_ROOT COUNTER_CONTENT "?station=%s&%s",
-                        page->adoption.station, parameter);
+                        page->installer.station, parameter);
 }
 
 const char *programme_name(const struct programme_page *page, const struct installed *row)
 {
-    const struct wording wording = {page->examples.features, page->adoption.content,
+    const struct wording wording = {page->examples.features, page->installer.content,
                                     page->turn->lang, page->examples.today, page->turn->arena};
     if (row->programme != NULL && yaml_get(row->programme->entry, "name") != NULL) {
         return row->programme->name;
@@ -73,7 +73,7 @@ const char *programme_edit_address(const struct programme_page *page,
     struct editor_place place = page->place;
     const char *id = json_word(object->json, "id");
     if (object->kind == CONTENT_MENU) {
-        return studio_link(page->turn->arena, page->adoption.station,
+        return studio_link(page->turn->arena, page->installer.station,
                            arena_printf(page->turn->arena, "home/menu/%s", id));
     }
     place.kind = object->kind == CONTENT_JOT ? CONTENT_REQUEST : object->kind;
@@ -86,7 +86,7 @@ static void put_plan(const struct programme_page *page, struct html *html,
                      const struct publication_row *row, struct edit edit)
 {
     bool is_new = edit_is_whole(&edit);
-    const json_t *content = page->adoption.content;
+    const json_t *content = page->installer.content;
     const json_t *record = is_new ? edit.now : copy_object(content, edit.thing.kind, edit.thing.id);
     if (thing_kind(&edit.thing) != CONTENT_ORIGIN || record == NULL ||
         (page->key != NULL && !str_equal(page->key, json_word(record, "programme")))) {
@@ -123,7 +123,7 @@ void programme_put_plans(const struct programme_page *page, struct html *html)
     for (size_t r = 0; r < rows.n; r++) {
         const struct publication_row *row = &rows.all[r];
         bool is_planned = row->state == PUBLICATION_PLANNED;
-        if (str_equal(row->station, page->adoption.station) && (is_planned || row->ends_at != 0)) {
+        if (str_equal(row->station, page->installer.station) && (is_planned || row->ends_at != 0)) {
             json_t *edits =
                 is_planned ? json_incref(row->edits) : overlap_drop_overtaken(row, rows);
             for (size_t i = 0; i < json_array_size(edits); i++) {
@@ -150,7 +150,7 @@ void programme_begin_form(const struct programme_page *page, struct html *html, 
                           const char *stamp)
 {
     html_form(html, arena_printf(html->arena, PROGRAMMES_ROOT "/%s", page->turn->rest), classes);
-    html_hidden(html, "station", page->adoption.station);
+    html_hidden(html, "station", page->installer.station);
     html_hidden(html, "seen", stamp);
 }
 
@@ -183,7 +183,7 @@ bool programme_is_confirmed(const struct programme_page *page, const char *stamp
 
 const char *programme_stamp_change(const struct programme_page *page, const json_t *after)
 {
-    json_t *edits = edits_between(page->examples.features, page->adoption.content, after);
+    json_t *edits = edits_between(page->examples.features, page->installer.content, after);
     uint64_t hash = HASH_BEGIN;
     for (size_t i = 0; i < json_array_size(edits); i++) {
         char *text = json_dumps(json_array_get(edits, i), JSON_COMPACT | JSON_SORT_KEYS);
@@ -215,7 +215,7 @@ void programme_put_others(const struct programme_page *page, struct html *html, 
     size_t n = 0;
     for (size_t i = 0; i < page->list.len; i++) {
         const struct installed *row = &page->list.all[i];
-        const json_t *record = origin_find(after, page->adoption.station, row->key);
+        const json_t *record = origin_find(after, page->installer.station, row->key);
         if (row != page->row && record != row->origin &&
             (json_object_get(record, "stopped") != NULL) != row->is_stopped) {
             names[n++] = programme_name(page, row);

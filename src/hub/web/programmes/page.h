@@ -1,4 +1,4 @@
-/* What the files of hub/web/programmes share. */
+/* Declares what the pages that list, add, change and stop programmes share. */
 #ifndef HUB_WEB_PROGRAMMES_PAGE_H
 #define HUB_WEB_PROGRAMMES_PAGE_H
 
@@ -15,7 +15,7 @@ struct programme_page {
     struct turn *turn;
     struct editor_place place;
     struct examples examples;
-    struct adoption adoption; /* has begun on the content with the member's draft */
+    struct installer installer; /* has begun on the content with the member's draft */
     const struct station *station;
     struct installed_list list;
     /* These are set on the pages of one programme. */

@@ -50,7 +50,7 @@ static void put_facts(const struct programme_page *page, struct html *html,
 static void put_object(const struct programme_page *page, struct html *html,
                        const struct installed_object *object)
 {
-    const struct wording wording = {page->examples.features, page->adoption.content, html->lang,
+    const struct wording wording = {page->examples.features, page->installer.content, html->lang,
                                     page->examples.today, html->arena};
     const char *name = words_with_kind(&wording, content_kind_word(object->kind), object->json);
     const char *address = programme_edit_address(page, object);
@@ -94,12 +94,12 @@ enum counter_next programme_handle_change(const struct programme_page *page)
     if (page->programme != NULL) {
         questions = questions_list(&page->examples, page->programme, turn->lang);
         questions.station = page->station;
-        questions_read(&questions, page->adoption.content);
-        summary = questions_summarise(&questions, page->adoption.content);
+        questions_read(&questions, page->installer.content);
+        summary = questions_summarise(&questions, page->installer.content);
     }
     json_t *current = list_answers(&questions);
     const char *seen = changed_write_seen(current, turn->arena);
-    json_t *after = json_copy((json_t *)page->adoption.content);
+    json_t *after = json_copy((json_t *)page->installer.content);
     bool is_sent = questions.n > 0 && programme_take_field(page, "change") != NULL &&
                    question_fields_take(turn, &questions);
     bool has_conflict = is_sent && !catch_up(turn, &questions, current);
@@ -108,7 +108,7 @@ enum counter_next programme_handle_change(const struct programme_page *page)
     objects_update_tiles(page->place.sitting->studio, after, turn->arena);
     const struct programme_tiles tiles =
         questions.n > 0 ? programme_add_tiles(page, after) : (struct programme_tiles){0};
-    if (is_filled && (json_equal(after, page->adoption.content) ||
+    if (is_filled && (json_equal(after, page->installer.content) ||
                       (!has_conflict && objects_put_batch(page->place.sitting->studio, after,
                                                           turn->lang, turn->arena)))) {
         json_decref(after);

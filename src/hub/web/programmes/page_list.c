@@ -29,7 +29,7 @@ static bool is_unpublished(const struct programme_page *page, const json_t *orig
                            const struct installed *installed)
 {
     const json_t *published = objects_published_content(page->place.sitting->studio);
-    const json_t *record = origin_find(origins, page->adoption.station, installed->key);
+    const json_t *record = origin_find(origins, page->installer.station, installed->key);
     bool is = record != installed->origin && !json_equal(record, installed->origin);
     for (size_t i = 0; !is && !installed->is_stopped && i < installed->objects_len; i++) {
         const struct installed_object *object = &installed->objects[i];
@@ -42,7 +42,7 @@ static void count_untold(const struct programme_page *page, const struct html *h
                          struct row *rows, size_t n)
 {
     struct concerned_row *all = NULL;
-    size_t len = guest_changed(html->store, page->adoption.station, html->now, &all);
+    size_t len = guest_changed(html->store, page->installer.station, html->now, &all);
     for (size_t i = 0; i < len; i++) {
         const char *event = arena_printf(html->arena, "series/%s", all[i].programme);
         const char *room = arena_printf(html->arena, "room/%s", all[i].programme);
@@ -148,10 +148,10 @@ static const char *say_line(const struct programme_page *page, struct html *html
         return summarise(html, one->objects[0].json);
     }
     struct questions questions = questions_list(&page->examples, one->programme, html->lang);
-    questions_read(&questions, page->adoption.content);
+    questions_read(&questions, page->installer.content);
     bool has_facts = questions.n > 0 && questions.all[0].type != QUESTION_NAME;
     const char *own = !has_facts ? summarise(html, one->objects[0].json) : "";
-    return own[0] != '\0' ? own : questions_summarise(&questions, page->adoption.content);
+    return own[0] != '\0' ? own : questions_summarise(&questions, page->installer.content);
 }
 
 /* ---- writing ---- */
@@ -180,7 +180,7 @@ static void put_actions(const struct programme_page *page, struct html *html, co
     if (one->is_stopped) {
         put_action(html, MSG_PROGRAMMES_RESTART, "little", address, name);
         put_action(html, MSG_PROGRAMMES_RECORDS, "little plain",
-                   studio_link(html->arena, page->adoption.station, STUDIO_RECORDS), name);
+                   studio_link(html->arena, page->installer.station, STUDIO_RECORDS), name);
     } else if (row->update_address != NULL) {
         put_action(html, MSG_PROGRAMMES_SEE_UPDATE, "little", row->update_address, name);
     } else {
@@ -229,7 +229,7 @@ static void put_row(const struct programme_page *page, struct html *html, const 
                                  say_line(page, html, row), html->now, html->arena));
     if (row->untold > 0) {
         html_write(
-            html, " · <a href=\"" COUNTER_ROOT "/tell?station=%s\">%s</a>", page->adoption.station,
+            html, " · <a href=\"" COUNTER_ROOT "/tell?station=%s\">%s</a>", page->installer.station,
             html_say(html, MSG_PROGRAMMES_UNTOLD, text_number(html->arena, (int64_t)row->untold)));
     }
     html_write(html, "</small></span>");
@@ -321,7 +321,7 @@ static bool put_covered(const struct programme_page *page, struct html *html, co
     }
     size_t mark = html_mark(html);
     search_put_items(page->turn, html,
-                     &(struct search_wish){page->adoption.station, words, ROWS_MAX,
+                     &(struct search_wish){page->installer.station, words, ROWS_MAX,
                                            .may_edit = true, .wants_mentions = true,
                                            .known = known});
     json_decref(known);
@@ -355,7 +355,7 @@ static void put_rows(const struct programme_page *page, const json_t *marks, str
     }
     if (page->turn->member.role == MEMBER_HEAD) {
         html_write(html, "<footer><a href=\"" COUNTER_ROOT "%s\">%s</a></footer>",
-                   ENCODED(updates_make_link(html->arena, page->adoption.station, "")),
+                   ENCODED(updates_make_link(html->arena, page->installer.station, "")),
                    html_say(html, MSG_CONTENT_UPDATE_TITLE));
     }
     html_write(html, "</div>\n");
@@ -369,7 +369,7 @@ static void put_updates(const struct programme_page *page, const json_t *marks, 
         const struct web_button open = {
             html_say(html, MSG_PROGRAMMES_SEE_UPDATE), .classes = "little",
             .href = arena_printf(html->arena, COUNTER_ROOT "%s",
-                                 updates_make_link(html->arena, page->adoption.station, ""))};
+                                 updates_make_link(html->arena, page->installer.station, ""))};
         struct markup content =
             html_format(html, "<span class=\"grow text\">%s</span>%s",
                         html_say(html, MSG_CONTENT_UPDATE_TODAY, n), markup_button(html, open));
@@ -383,7 +383,7 @@ static void put_tools(const struct programme_page *page, struct html *html)
     html_button(html, (struct web_button){html_say(html, MSG_EDITOR_ADD_ONE), "plus",
                                           "primary to-offers", .href = "#create"});
     html_button(html, (struct web_button){html_say(html, MSG_STUDIO_RECORDS),
-                                          .href = studio_link(html->arena, page->adoption.station,
+                                          .href = studio_link(html->arena, page->installer.station,
                                                               STUDIO_RECORDS)});
     html_write(html, "</div>");
 }
@@ -402,7 +402,7 @@ enum counter_next programmes_show_list(struct turn *turn)
     editor_put_unpublished(&page.place, &html);
     editor_put_station(&page.place, &html);
     programme_put_plans(&page, &html);
-    json_t *marks = updates_read_marks(turn, page.adoption.station);
+    json_t *marks = updates_read_marks(turn, page.installer.station);
     put_updates(&page, marks, &html);
     html_write(&html, "<div class=\"split narrow\">");
     put_rows(&page, marks, &html);

@@ -40,11 +40,11 @@ static const struct example *find_subject(const struct programme_page *page)
 static bool has_side_effects(const struct programme_page *page, const struct addition *addition)
 {
     bool has = json_array_size(addition->left_out) > 0 ||
-               (copy_menu(page->adoption.content, "resident") == NULL &&
+               (copy_menu(page->installer.content, "resident") == NULL &&
                 copy_menu(addition->content, "resident") != NULL);
     for (const struct installed *row = page->list.all; row < page->list.all + page->list.len;
          row++) {
-        const json_t *record = origin_find(addition->content, page->adoption.station, row->key);
+        const json_t *record = origin_find(addition->content, page->installer.station, row->key);
         has = has || (row->is_stopped && record != row->origin);
     }
     return has;
@@ -70,7 +70,7 @@ static enum counter_next handle_form(const struct programme_page *page, const js
     place.page = EDITOR_EDIT;
     place.ready_made = &ready_made;
     const char *own = place.kind == CONTENT_REQUEST
-                          ? shared_find_own(after, page->adoption.station, subject->own)
+                          ? shared_find_own(after, page->installer.station, subject->own)
                           : NULL;
     place.id = own != NULL ? own : subject->own;
     place.is_found =
@@ -88,7 +88,7 @@ programme_handle_ready_made(struct turn *turn,
 {
     struct programme_page page;
     struct programme_addition added;
-    turn->job->uses_kept = false; /* The form's draft is discarded only once it is saved. */
+    turn->job->uses_kept = false; /* The form's draft is discarded only once the form is saved. */
     if (!programme_enter(turn, &page)) {
         return COUNTER_ANSWERS;
     }

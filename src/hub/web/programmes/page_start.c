@@ -21,17 +21,17 @@ void programme_fit_to_hours(const struct programme_page *page, struct programme_
     const struct station_kinds *kinds = &added->kinds;
     json_t *content = added->addition.content;
     const struct station *station =
-        catalogue_find_station(store_catalogue(page->turn->store), page->adoption.station);
+        catalogue_find_station(store_catalogue(page->turn->store), page->installer.station);
     if (station->week == NULL) {
         return;
     }
     enum handling usual = handling_is_reachable(station->week, station->night_phone)
                               ? HANDLING_ANY_HOUR
                               : HANDLING_BY_DAY;
-    enum handling of_reports = handling_read(&page->adoption, kinds, usual);
+    enum handling of_reports = handling_read(&page->installer, kinds, usual);
     for (const struct example *one = page->examples.all; one != NULL; one = one->next) {
         if (one->is_new && one->section->kind == CONTENT_REQUEST) {
-            handling_apply(&page->adoption, kinds, one,
+            handling_apply(&page->installer, kinds, one,
                            handling_is_asked(kinds, one, page->turn->arena) ? of_reports : usual,
                            content);
         }
@@ -45,13 +45,13 @@ bool programme_add(const struct programme_page *page, struct programme_addition 
         counter_refuse(page->turn, UNAVAILABLE, MSG_PROGRAMMES_UNREADABLE);
         return false;
     }
-    out->addition = stopping_start(&page->adoption, page->key);
+    out->addition = stopping_start(&page->installer, page->key);
     size_t left_out = json_array_size(out->addition.left_out);
     if (left_out > 0) {
-        struct adoption again;
+        struct installer again;
         out->roomier =
             objects_make_room(page->place.sitting->studio, out->addition.content, left_out);
-        adoption_begin(&again, page->adoption.examples, page->adoption.station, out->roomier);
+        installer_begin(&again, page->installer.examples, page->installer.station, out->roomier);
         addition_fini(&out->addition);
         out->addition = stopping_start(&again, page->key);
     }
@@ -114,15 +114,15 @@ static void put_form(const struct programme_page *page, struct html *html,
 static void put_promises(const struct programme_page *page, struct html *html,
                          const struct addition *addition)
 {
-    const char *station = page->adoption.station, *name;
-    json_t *before = json_copy((json_t *)page->adoption.content), *object;
+    const char *station = page->installer.station, *name;
+    json_t *before = json_copy((json_t *)page->installer.content), *object;
     json_object_foreach(addition->content, name, object)
     {
         const char *id = json_word(object, "id");
         if (copy_is_of_kind(name, "station")) {
             json_object_set(before, name, object);
         } else if (copy_is_of_kind(name, "request") &&
-                   shared_is_declined(page->adoption.content, station, id) &&
+                   shared_is_declined(page->installer.content, station, id) &&
                    !shared_is_declined(addition->content, station, id) &&
                    shared_find_own(addition->content, station, id) == NULL) {
             json_object_del(before, name);
@@ -135,7 +135,7 @@ static void put_promises(const struct programme_page *page, struct html *html,
 /* A record that was edited in a file may no longer have the programme's objects. */
 static bool is_lost(const struct programme_page *page, const json_t *after)
 {
-    const json_t *record = origin_find(after, page->adoption.station, page->key);
+    const json_t *record = origin_find(after, page->installer.station, page->key);
     return json_object_get(record, "stopped") != NULL;
 }
 
@@ -157,7 +157,7 @@ static enum counter_next show(const struct programme_page *page, const struct st
         if (can_add && programme_take_field(page, "seen") && !programme_take_field(page, "look")) {
             html_outcome(&html, "warn", html_say(&html, MSG_PROGRAMMES_AGAIN));
         }
-        if (copy_menu(page->adoption.content, "resident") == NULL &&
+        if (copy_menu(page->installer.content, "resident") == NULL &&
             copy_menu(after, "resident") != NULL) {
             html_notice(&html, "warn", html_say(&html, MSG_PROGRAMMES_NEW_HOME));
         }

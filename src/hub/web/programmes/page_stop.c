@@ -37,7 +37,7 @@ static void put_fates(const struct programme_page *page, struct html *html, cons
 
 static void put_edits(const struct programme_page *page, struct html *html, const json_t *edits)
 {
-    const struct wording wording = {page->examples.features, page->adoption.content, html->lang,
+    const struct wording wording = {page->examples.features, page->installer.content, html->lang,
                                     page->examples.today, html->arena};
     html_write(html, "<h2>%s</h2><ul class=\"sentences\">", html_say(html, MSG_PROGRAMMES_GOES));
     for (size_t i = 0; i < json_array_size(edits); i++) {
@@ -89,7 +89,7 @@ static enum counter_next show(const struct programme_page *page, const json_t *a
         html_notice(&html, "bad", html_say(&html, MSG_PROGRAMMES_STAYS));
         return frame_end(turn, &html);
     }
-    json_t *edits = edits_between(page->examples.features, page->adoption.content, after);
+    json_t *edits = edits_between(page->examples.features, page->installer.content, after);
     enum reason reason = live_guard_judge(turn->store, edits, html.now);
     if (reason != REASON_NONE) {
         html_notice(&html, "bad", html_say_word(&html, "reason", reason_word(reason)));
@@ -105,8 +105,8 @@ static enum counter_next show(const struct programme_page *page, const json_t *a
 static void keep_lasting_values(const struct programme_page *page, json_t *after)
 {
     json_t *lasting = objects_read_lasting_content(page->place.sitting->studio);
-    json_t *ends = edits_between(page->examples.features, page->adoption.content, lasting);
-    json_t *content = json_copy((json_t *)page->adoption.content);
+    json_t *ends = edits_between(page->examples.features, page->installer.content, lasting);
+    json_t *content = json_copy((json_t *)page->installer.content);
     bool has_changed = false;
     for (size_t i = 0; i < json_array_size(ends); i++) {
         struct edit edit = edit_at(ends, i);
@@ -115,9 +115,9 @@ static void keep_lasting_values(const struct programme_page *page, json_t *after
         }
     }
     if (has_changed) {
-        struct adoption adoption;
-        adoption_begin(&adoption, page->adoption.examples, page->adoption.station, content);
-        struct addition change = stopping_stop(&adoption, page->key, page->turn->member.name);
+        struct installer installer;
+        installer_begin(&installer, page->installer.examples, page->installer.station, content);
+        struct addition change = stopping_stop(&installer, page->key, page->turn->member.name);
         json_object_clear(after);
         json_object_update(after, change.content);
         addition_fini(&change);
@@ -130,10 +130,10 @@ static void keep_lasting_values(const struct programme_page *page, json_t *after
 enum counter_next programme_handle_stop(const struct programme_page *page)
 {
     struct turn *turn = page->turn;
-    if (!stopping_is_possible(page->adoption.content, page->row)) {
+    if (!stopping_is_possible(page->installer.content, page->row)) {
         return show(page, NULL);
     }
-    struct addition change = stopping_stop(&page->adoption, page->key, turn->member.name);
+    struct addition change = stopping_stop(&page->installer, page->key, turn->member.name);
     keep_lasting_values(page, change.content);
     bool is_done =
         programme_is_confirmed(page, programme_stamp_change(page, change.content)) &&

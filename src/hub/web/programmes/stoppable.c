@@ -54,7 +54,7 @@ static json_t *gather_guarded(const struct programme_page *page)
     const char *name;
     for (size_t i = 0; editable_at(i) != NULL; i++) {
         const struct editable_kind *editable = editable_at(i);
-        json_object_foreach(editable->is_for_heads ? (json_t *)page->adoption.content : NULL, name,
+        json_object_foreach(editable->is_for_heads ? (json_t *)page->installer.content : NULL, name,
                             object)
         {
             if (copy_is_of_kind(name, content_kind_word(editable->kind))) {
@@ -79,7 +79,7 @@ static void mark_stopping(const struct programme_page *page, size_t at, bool *st
     stops[at] = true;
     for (size_t i = 0; i < page->list.len; i++) {
         if (!stops[i] && installed_has_object(&all[i], all[at].objects[0].name) &&
-            stopping_is_possible(page->adoption.content, &all[i])) {
+            stopping_is_possible(page->installer.content, &all[i])) {
             mark_stopping(page, i, stops);
         }
     }
@@ -120,7 +120,7 @@ const bool *programme_list_stoppable(const struct programme_page *page)
     bool *may = arena_array(page->turn->arena, page->list.len, sizeof *may);
     json_t *guarded = is_head ? NULL : gather_guarded(page);
     for (size_t i = 0; i < page->list.len; i++) {
-        may[i] = stopping_is_possible(page->adoption.content, &page->list.all[i]) &&
+        may[i] = stopping_is_possible(page->installer.content, &page->list.all[i]) &&
                  (is_head || !needs_head(page, guarded, i));
     }
     json_decref(guarded);

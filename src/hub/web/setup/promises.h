@@ -4,7 +4,7 @@
 #define HUB_WEB_SETUP_PROMISES_H
 
 #include "hub/html/components.h"
-#include "service/setup/adoption.h"
+#include "service/setup/installer.h"
 
 /* Writes a card for each object that is new or has grown. `before` NULL: all of them are new. */
 void promises_put(struct html *html, const json_t *before, const struct addition *addition);

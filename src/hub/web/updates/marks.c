@@ -20,16 +20,16 @@ static json_t *summarise(const struct updates *updates)
     struct arena *arena = updates->wording.arena;
     json_t *marks = json_object();
     json_int_t waiting[2] = {0};
-    for (const struct descendant *one = updates->lineage.all; one != NULL; one = one->next) {
+    for (const struct installed_copy *one = updates->bases.all; one != NULL; one = one->next) {
         const struct update *update = updates_find(updates, one->update);
         json_t *mark =
             update == NULL || update->is_declined
                 ? json_object()
                 : json_pack("{s:s, s:[s, s]}", "href",
-                            updates_make_link(arena, updates->lineage.station, update->key), "line",
+                            updates_make_link(arena, updates->bases.station, update->key), "line",
                             update_say_line(arena, update, (enum lang)0),
                             update_say_line(arena, update, (enum lang)1));
-        if (lineage_is_changed(&updates->lineage, one)) {
+        if (base_versions_is_changed(&updates->bases, one)) {
             json_object_set_new(mark, "changed", json_true());
         }
         if (json_object_size(mark) > 0) {
@@ -93,7 +93,8 @@ static json_t *read_cached(const struct turn *turn, const char *station)
     return marks;
 }
 
-/* The same without the marks of single objects, which take long to copy for every station. */
+/* Like read_cached, but without the marks of single objects, which take long to copy for every
+ * station. */
 static json_t *read_cached_counts(const struct turn *turn, const char *station)
 {
     pthread_mutex_lock(&turn->counter->mutex);

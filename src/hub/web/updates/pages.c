@@ -170,8 +170,9 @@ static bool propose(const struct turn *turn, struct updating *updating)
     if (is_there) {
         holds_find(&updating->updates, turn->store);
         proposal_choose(&updating->updates, updating->only, updating->may_edit_shared);
-        new_questions_find(&updating->updates, lineage_hold(&updating->updates.lineage,
-                                                            proposal_make(&updating->updates)));
+        new_questions_find(
+            &updating->updates,
+            base_versions_hold(&updating->updates.bases, proposal_make(&updating->updates)));
         updating->stamp = make_stamp(&updating->updates);
     }
     return is_there;
@@ -239,7 +240,8 @@ static void put_footer(struct html *html, const struct updating *updating, struc
             : html_say(html, MSG_CONTENT_UPDATE_REACH_ONE, text_in(station->name, html->lang)));
 }
 
-/* The page of all names the updates that it leaves out, and the page of one warns of its own. */
+/* The page for all updates names those that are held back. A single update's page says why that
+ * update is held back. */
 static bool put_holds(struct html *html, const struct updating *updating)
 {
     bool has_any = false;
@@ -337,7 +339,8 @@ static enum counter_next take_one(struct turn *turn, struct updating *updating)
     struct studio *studio = updating->place.sitting->studio;
     const char *form = turn->request->form;
     bool declines = is_sent(turn, "decline");
-    if (objects_has_draft(studio)) { /* A double click, or another tab, has sent it already. */
+    if (objects_has_draft(
+            studio)) { /* A double click, or another tab, has sent the form already. */
         return turn_go(turn, place_review_link(&updating->place));
     }
     if (!propose(turn, updating) ||
@@ -355,9 +358,9 @@ static enum counter_next take_one(struct turn *turn, struct updating *updating)
     if (!declines && proposal_changes_promise(&updating->updates) && !updating->is_approved) {
         return refuse(turn, updating, MSG_CONTENT_UPDATE_UNAPPROVED);
     }
-    json_t *after = lineage_hold(&updating->updates.lineage,
-                                 declines ? proposal_decline(&updating->updates, updating->only)
-                                          : proposal_make(&updating->updates));
+    json_t *after = base_versions_hold(
+        &updating->updates.bases, declines ? proposal_decline(&updating->updates, updating->only)
+                                           : proposal_make(&updating->updates));
     if (!declines && !new_questions_fill(&updating->updates, after)) {
         return refuse(turn, updating, MSG_CONTENT_UPDATE_UNANSWERED);
     }

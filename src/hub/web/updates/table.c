@@ -174,16 +174,16 @@ static bool has_safety_key(const struct editions *editions, const json_t *value)
     return has;
 }
 
-static bool is_about_safety(const struct updates *updates, const struct descendant *of)
+static bool is_about_safety(const struct updates *updates, const struct installed_copy *of)
 {
-    return editions_lists(updates->lineage.editions, "safety", of->example->section->key) ||
-           has_safety_key(updates->lineage.editions, of->shipped);
+    return editions_lists(updates->bases.editions, "safety", of->example->section->key) ||
+           has_safety_key(updates->bases.editions, of->shipped);
 }
 
 static void put_object(struct html *html, const struct updates *updates,
                        const struct update_object *object, enum rows which)
 {
-    const struct descendant *of = object->of;
+    const struct installed_copy *of = object->of;
     bool is_behind = object->update != NULL && object->update->behind != NULL;
     size_t mark = html_mark(html);
     for (const struct update_change *one = object->changes; one != NULL; one = one->next) {

@@ -21,7 +21,7 @@ struct keeping {
     const char *station;
     const char *programme; /* Its record gets the pieces that no record has yet. */
     const json_t *before;  /* the content before this change */
-    const json_t *grown;   /* the objects that an adoption has changed since they were put back */
+    const json_t *grown;   /* the objects that an installer has changed since they were put back */
     const json_t *full;    /* the content with all pieces put back */
 };
 /* Makes the records in `after` keep all that it lacks of the full content. */

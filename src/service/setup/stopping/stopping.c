@@ -32,8 +32,8 @@ struct change {
     const json_t *before;
     struct installed_list earlier; /* the programmes of `before` */
     const char *key;
-    const char *by;       /* NULL: the programme starts */
-    struct adoption full; /* has begun on the content with everything put back */
+    const char *by;        /* NULL: the programme starts */
+    struct installer full; /* has begun on the content with everything put back */
     /* The programmes of that content. Their `is_stopped` says how they are to be. */
     struct installed_list list;
     json_t *spared; /* the set of the objects that stay because another one depends on them */
@@ -235,12 +235,12 @@ static void settle(struct change *change, const json_t *grown, struct addition *
 }
 
 /* A form may have been declined elsewhere than on this page, so that no record keeps it. */
-static void accept_shared(const struct adoption *adoption, const struct installed *row,
+static void accept_shared(const struct installer *installer, const struct installed *row,
                           json_t *content)
 {
     for (size_t i = 0; i < row->objects_len; i++) {
         if (row->objects[i].is_shared && row->objects[i].kind == CONTENT_REQUEST) {
-            shared_set_declined(content, adoption->station, json_word(row->objects[i].json, "id"),
+            shared_set_declined(content, installer->station, json_word(row->objects[i].json, "id"),
                                 false);
         }
     }
@@ -259,7 +259,7 @@ static json_t *find_grown(const json_t *restored, const json_t *full)
     return grown;
 }
 
-static struct addition make_change(const struct adoption *now, const char *key, const char *by)
+static struct addition make_change(const struct installer *now, const char *key, const char *by)
 {
     struct change change = {.before = now->content, .key = key, .by = by};
     change.earlier = installed_list(now);
@@ -267,11 +267,11 @@ static struct addition make_change(const struct adoption *now, const char *key, 
     const struct programme *programme = examples_find_programme(now->examples, key);
     json_t *restored = json_copy((json_t *)now->content);
     kept_restore(restored, now->station);
-    adoption_begin(&change.full, now->examples, now->station, restored);
+    installer_begin(&change.full, now->examples, now->station, restored);
     struct addition result;
     if (by == NULL && row == NULL && programme != NULL) {
-        adoption_take(&change.full, programme);
-        result = adoption_finish(&change.full);
+        installer_take(&change.full, programme);
+        result = installer_finish(&change.full);
     } else {
         result = (struct addition){json_copy(restored), json_array(), json_array()};
     }
@@ -285,12 +285,12 @@ static struct addition make_change(const struct adoption *now, const char *key, 
     return result;
 }
 
-struct addition stopping_stop(const struct adoption *now, const char *key, const char *by)
+struct addition stopping_stop(const struct installer *now, const char *key, const char *by)
 {
     return make_change(now, key, by);
 }
 
-struct addition stopping_start(const struct adoption *now, const char *key)
+struct addition stopping_start(const struct installer *now, const char *key)
 {
     return make_change(now, key, NULL);
 }

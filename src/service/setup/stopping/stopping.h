@@ -12,13 +12,13 @@
  * stations share, only forms can. */
 bool stopping_is_possible(const json_t *content, const struct installed *installed);
 
-/* These take an adoption that has begun, and use its examples for another one. The caller ends the
+/* These take an installer that has begun, and use its examples for another one. The caller ends the
  * result with addition_fini. */
 
 /* The programmes that cannot do without this one stop with it. `by` is a member's name. */
-struct addition stopping_stop(const struct adoption *now, const char *key, const char *by);
+struct addition stopping_stop(const struct installer *now, const char *key, const char *by);
 /* Restarts a stopped programme, or else adds the one on offer. The stopped programmes that it needs
- * restart with it. The examples are left as adoption_take leaves them. */
-struct addition stopping_start(const struct adoption *now, const char *key);
+ * restart with it. The examples are left as installer_take leaves them. */
+struct addition stopping_start(const struct installer *now, const char *key);
 
 #endif

@@ -14,13 +14,13 @@
 
 /* ---- what an example has only together with others ---- */
 
-static const char *name_example(const struct adoption *full, const struct example *example)
+static const char *name_example(const struct installer *full, const struct example *example)
 {
     return arena_printf(full->examples->arena, "%s/%s", content_kind_word(example->section->kind),
                         example->own != NULL ? example->own : "");
 }
 
-static bool has_named(const struct adoption *full, const json_t *content, const char *name)
+static bool has_named(const struct installer *full, const json_t *content, const char *name)
 {
     const struct example *example = examples_find(full->examples, name, NULL);
     if (example == NULL || strchr(name, '/') != NULL) {
@@ -32,7 +32,7 @@ static bool has_named(const struct adoption *full, const json_t *content, const 
     return has;
 }
 
-static bool has_lost_company(const struct adoption *full, const struct node *node,
+static bool has_lost_company(const struct installer *full, const struct node *node,
                              const json_t *after)
 {
     const struct node *with = yaml_get(node, "with");
@@ -44,7 +44,7 @@ static bool has_lost_company(const struct adoption *full, const struct node *nod
     return false;
 }
 
-static void remove_choices(const struct adoption *full, const struct node *node, json_t *value,
+static void remove_choices(const struct installer *full, const struct node *node, json_t *value,
                            const json_t *after)
 {
     for (const struct node *child = node->first; child != NULL; child = child->next) {
@@ -74,7 +74,7 @@ static void replace(json_t *after, const char *name, json_t *object)
     json_decref(object);
 }
 
-static void remove_companions(const struct adoption *full, json_t *after)
+static void remove_companions(const struct installer *full, json_t *after)
 {
     for (const struct example *one = full->examples->all; one != NULL; one = one->next) {
         const char *name = name_example(full, one);
@@ -170,7 +170,7 @@ static bool has_lost(const json_t *was, const json_t *now, const char *key)
 }
 
 struct round {
-    const struct adoption *full;
+    const struct installer *full;
     json_t *after;
     struct content_problems problems;
     struct dependency *dependencies;
@@ -243,7 +243,7 @@ static void release_all(struct round *round, const json_t *before)
     json_decref(edits);
 }
 
-const struct dependency *withdrawal_follow(const struct adoption *full, const json_t *before,
+const struct dependency *withdrawal_follow(const struct installer *full, const json_t *before,
                                            json_t *after)
 {
     struct round round = {full, .after = after};
@@ -259,7 +259,7 @@ const struct dependency *withdrawal_follow(const struct adoption *full, const js
 /* ---- tiles ---- */
 
 /* Lists all that a tile can lead to at the station. The caller owns the list. */
-static json_t *list_offers(const struct adoption *full, const json_t *content)
+static json_t *list_offers(const struct installer *full, const json_t *content)
 {
     const struct mechanism *const *features = full->examples->features;
     json_t *offered = json_copy((json_t *)content), *offers = json_array(), *object;
@@ -308,10 +308,10 @@ static void fit_menu(const struct fitting *fitting, const json_t *had, json_t *t
     for (size_t i = json_array_size(tiles); i-- > 0;) {
         json_t *tile = json_incref(json_array_get(tiles, i));
         json_array_remove(tiles, i);
-        if (!has_way(had, tile) && !adoption_has_room(tiles, tile)) {
+        if (!has_way(had, tile) && !installer_has_room(tiles, tile)) {
             json_object_del(tile, "size"); /* It may still fit among the normal tiles. */
         }
-        if (has_way(had, tile) || adoption_has_room(tiles, tile)) {
+        if (has_way(had, tile) || installer_has_room(tiles, tile)) {
             json_array_insert_new(tiles, i, tile);
         } else {
             json_array_append_new(fitting->left_out, tile);
@@ -319,7 +319,7 @@ static void fit_menu(const struct fitting *fitting, const json_t *had, json_t *t
     }
 }
 
-void withdrawal_fit_tiles(const struct adoption *full, const json_t *before, json_t *after,
+void withdrawal_fit_tiles(const struct installer *full, const json_t *before, json_t *after,
                           json_t *left_out)
 {
     json_t *all = list_offers(full, full->content), *left = list_offers(full, after), *object;

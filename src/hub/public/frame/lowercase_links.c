@@ -1,4 +1,4 @@
-/* The routes of links whose capitals have become small letters. The frame redirects them. */
+/* Routes for links that were changed to lower case. The public pages' frame redirects them. */
 #include "hub/public/frame/page.h"
 
 static enum route_next show_not_found(struct public_visit *visit)
@@ -8,7 +8,7 @@ static enum route_next show_not_found(struct public_visit *visit)
 
 static const struct public_steps steps = {.read = show_not_found, .is_shown_when_off = true};
 
-const struct route small_letters_routes[] = {
+const struct route lowercase_links_routes[] = {
     {.path = "/j/", .is_prefix = true, PUBLIC_ROUTE(steps, struct public_visit, 0)},
     {.path = "/r/", .is_prefix = true, PUBLIC_ROUTE(steps, struct public_visit, 0)},
     {.path = "/s/", .is_prefix = true, PUBLIC_ROUTE(steps, struct public_visit, 0)},

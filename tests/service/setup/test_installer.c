@@ -54,10 +54,10 @@ static void check_valid(const json_t *before, const json_t *after)
 /* Replaces *content. Returns the number of tiles that found no room. */
 static size_t adopt(json_t **content, const char *station, const struct programme *programme)
 {
-    struct adoption adoption;
-    adoption_begin(&adoption, &examples, station, *content);
-    adoption_take(&adoption, programme);
-    struct addition addition = adoption_finish(&adoption);
+    struct installer installer;
+    installer_begin(&installer, &examples, station, *content);
+    installer_take(&installer, programme);
+    struct addition addition = installer_finish(&installer);
     size_t left_out = json_array_size(addition.left_out);
     json_decref(*content);
     *content = json_incref(addition.content);
@@ -78,15 +78,15 @@ static bool is_excepted(const struct example *example)
 
 static void test_every_example_is_offered(void)
 {
-    struct adoption adoption;
+    struct installer installer;
     json_t *shared = read_station("none");
     CHECK_INT(examples.mistakes, 0);
-    adoption_begin(&adoption, &examples, "none", shared);
-    adoption_take(&adoption, &(struct programme){.takes = yaml_get(examples.plan, "always")});
+    installer_begin(&installer, &examples, "none", shared);
+    installer_take(&installer, &(struct programme){.takes = yaml_get(examples.plan, "always")});
     for (size_t i = 0; i < examples.programmes_len; i++) {
         const struct programme *programme = &examples.programmes[i];
         CHECK(examples_find_programme(&examples, programme->key) == programme);
-        adoption_take(&adoption, programme);
+        installer_take(&installer, programme);
     }
     for (const struct example *one = examples.all; one != NULL; one = one->next) {
         if ((one->own == NULL) != is_excepted(one)) {
@@ -115,14 +115,14 @@ static size_t count_values(const json_t *value)
 /* One by one from the last, they give a station what they give it together. */
 static void test_the_order_does_not_matter(void)
 {
-    struct adoption adoption;
+    struct installer installer;
     json_t *before = read_station("riverside"), *single = json_incref(before), *object;
     const char *name;
-    adoption_begin(&adoption, &examples, "riverside", before);
+    installer_begin(&installer, &examples, "riverside", before);
     for (size_t i = 0; i < examples.programmes_len; i++) {
-        adoption_take(&adoption, &examples.programmes[i]);
+        installer_take(&installer, &examples.programmes[i]);
     }
-    struct addition together = adoption_finish(&adoption);
+    struct addition together = installer_finish(&installer);
     for (size_t i = examples.programmes_len; i-- > 0;) {
         (void)adopt(&single, "riverside", &examples.programmes[i]);
     }
@@ -142,11 +142,11 @@ static void test_the_order_does_not_matter(void)
 
 static void test_content_that_exists(void)
 {
-    struct adoption adoption;
+    struct installer installer;
     json_t *before = read_station("demo"), *content = json_copy(before);
     const struct programme *choir = examples_find_programme(&examples, "series.choir");
-    adoption_begin(&adoption, &examples, "demo", content);
-    CHECK(adoption_has(&adoption, choir));
+    installer_begin(&installer, &examples, "demo", content);
+    CHECK(installer_has(&installer, choir));
 
     /* A colleague has loaded a home screen for riders since this one went into a draft. */
     json_t *twice = json_copy(before);
@@ -188,14 +188,14 @@ static void test_content_that_exists(void)
 
 static void test_programmes_are_listed_with_or_without_a_record(void)
 {
-    struct adoption adoption;
+    struct installer installer;
     json_t *content = read_station("demo");
     json_t *own = json_deep_copy(copy_object(content, "series", "choir"));
     json_object_set_new(own, "id", json_string("chess"));
     json_object_set_new(content, "series/chess", own);
     json_object_del(content, "series/choir");
-    adoption_begin(&adoption, &examples, "demo", content);
-    struct installed_list list = installed_list(&adoption);
+    installer_begin(&installer, &examples, "demo", content);
+    struct installed_list list = installed_list(&installer);
     const struct installed *row = installed_find(list, "services.lend-a-hand");
     CHECK(row != NULL && row->origin == NULL && !row->is_own && !row->is_stopped &&
           installed_has_object(row, "request/small-help"));
@@ -205,8 +205,8 @@ static void test_programmes_are_listed_with_or_without_a_record(void)
     CHECK(installed_find(list, "series.choir") == NULL);
 
     (void)adopt(&content, "demo", examples_find_programme(&examples, "series.choir"));
-    adoption_begin(&adoption, &examples, "demo", content);
-    row = installed_find(installed_list(&adoption), "series.choir");
+    installer_begin(&installer, &examples, "demo", content);
+    row = installed_find(installed_list(&installer), "series.choir");
     CHECK(row != NULL && str_equal(origin_find_first(row->origin), "series/demo-choir"));
     json_decref(content);
 }

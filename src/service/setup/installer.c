@@ -1,5 +1,5 @@
-/* Which examples a station has, and which ones a programme brings. */
-#include "service/setup/adoption.h"
+/* Works out which examples a station has, and which ones a programme brings. */
+#include "service/setup/installer.h"
 
 #include <string.h>
 
@@ -24,13 +24,13 @@ static const char *find_stem(const struct examples *examples, const struct examp
 }
 
 /* Ids count across stations, and old records keep the id of a retired object. */
-static bool is_used(const struct adoption *adoption, enum content_kind kind, const char *id)
+static bool is_used(const struct installer *installer, enum content_kind kind, const char *id)
 {
-    const struct examples *examples = adoption->examples;
+    const struct examples *examples = installer->examples;
     const char *words[] = {content_kind_word(kind), editable_rival(kind)};
     for (size_t k = 0; k < sizeof words / sizeof words[0]; k++) {
         enum content_kind each = thing_kind(&(struct thing){.kind = words[k]});
-        if (copy_object(adoption->content, words[k], id) != NULL ||
+        if (copy_object(installer->content, words[k], id) != NULL ||
             (retired_is_kept(words[k]) &&
              retired_find_name(examples->store, each, id, "", examples->arena).zh[0] != '\0')) {
             return true;
@@ -45,22 +45,22 @@ static bool is_used(const struct adoption *adoption, enum content_kind kind, con
     return false;
 }
 
-bool adoption_is_declined(const struct adoption *adoption, const struct example *example)
+bool installer_is_declined(const struct installer *installer, const struct example *example)
 {
     return example->is_shared && example->section->kind == CONTENT_REQUEST &&
-           shared_is_declined(adoption->content, adoption->station, example->id);
+           shared_is_declined(installer->content, installer->station, example->id);
 }
 
-static const char *make_id(const struct adoption *adoption, const struct example *example)
+static const char *make_id(const struct installer *installer, const struct example *example)
 {
-    struct arena *arena = adoption->examples->arena;
-    if (example->section->scope == SCOPE_ALL || adoption_is_declined(adoption, example)) {
+    struct arena *arena = installer->examples->arena;
+    if (example->section->scope == SCOPE_ALL || installer_is_declined(installer, example)) {
         return example->id;
     }
     const char *first =
-        arena_printf(arena, "%s-%s", adoption->station, find_stem(adoption->examples, example));
+        arena_printf(arena, "%s-%s", installer->station, find_stem(installer->examples, example));
     const char *id = first;
-    for (int n = 2; is_used(adoption, example->section->kind, id); n++) {
+    for (int n = 2; is_used(installer, example->section->kind, id); n++) {
         id = arena_printf(arena, "%s" AGAIN "%d", first, n);
     }
     return id;
@@ -80,13 +80,13 @@ static const char *name_role(struct arena *arena, const struct section *section,
 }
 
 /* Undoes make_id. Returns NULL for an id that it has not made. */
-static const char *strip_id(const struct adoption *adoption, const char *id)
+static const char *strip_id(const struct installer *installer, const char *id)
 {
-    size_t len = strlen(adoption->station);
-    if (!str_starts(id, adoption->station) || id[len] != '-') {
+    size_t len = strlen(installer->station);
+    if (!str_starts(id, installer->station) || id[len] != '-') {
         return NULL;
     }
-    char *stem = arena_strdup(adoption->examples->arena, id + len + 1), *last = strrchr(stem, '-');
+    char *stem = arena_strdup(installer->examples->arena, id + len + 1), *last = strrchr(stem, '-');
     int64_t number = 0;
     if (last != NULL && str_starts(last, AGAIN) &&
         str_to_int(last + strlen(AGAIN), 2, INT32_MAX, &number)) {
@@ -96,15 +96,15 @@ static const char *strip_id(const struct adoption *adoption, const char *id)
 }
 
 /* Content that was written from the example files has the examples' own ids. */
-static json_t *list_roles(const struct adoption *adoption)
+static json_t *list_roles(const struct installer *installer)
 {
-    const struct examples *examples = adoption->examples;
+    const struct examples *examples = installer->examples;
     json_t *roles = json_object(), *object;
     const char *name;
-    json_object_foreach((json_t *)adoption->content, name, object)
+    json_object_foreach((json_t *)installer->content, name, object)
     {
         const struct section *section = section_of_name(&examples->sections, name);
-        const char *id = json_word(object, "id"), *stem = strip_id(adoption, id);
+        const char *id = json_word(object, "id"), *stem = strip_id(installer, id);
         const char *role = section != NULL
                                ? name_role(examples->arena, section, json_word(object, "audience"),
                                            stem != NULL ? stem : id)
@@ -116,19 +116,20 @@ static json_t *list_roles(const struct adoption *adoption)
     return roles;
 }
 
-void adoption_begin(struct adoption *adoption, struct examples *examples, const char *station,
-                    const json_t *content)
+void installer_begin(struct installer *installer, struct examples *examples, const char *station,
+                     const json_t *content)
 {
-    *adoption = (struct adoption){examples, station, content, tree_make(examples->arena, NODE_MAP),
-                                  tree_make(examples->arena, NODE_MAP)};
-    json_t *roles = list_roles(adoption);
+    *installer =
+        (struct installer){examples, station, content, tree_make(examples->arena, NODE_MAP),
+                           tree_make(examples->arena, NODE_MAP)};
+    json_t *roles = list_roles(installer);
     for (struct example *one = examples->all; one != NULL; one = one->next) {
         const char *id =
             json_word(roles, name_role(examples->arena, one->section,
                                        node_word(one->node, "audience"), find_stem(examples, one)));
         if (one->is_shared && one->section->kind == CONTENT_REQUEST && str_equal(id, one->id)) {
             const char *copy = shared_find_own(content, station, id);
-            id = copy != NULL ? copy : adoption_is_declined(adoption, one) ? "" : id;
+            id = copy != NULL ? copy : installer_is_declined(installer, one) ? "" : id;
         }
         one->own = id[0] != '\0' ? arena_strdup(examples->arena, id) : NULL;
         one->is_new = false;
@@ -136,38 +137,39 @@ void adoption_begin(struct adoption *adoption, struct examples *examples, const 
     json_decref(roles);
 }
 
-static bool has_any(const struct adoption *adoption, const char *key)
+static bool has_any(const struct installer *installer, const char *key)
 {
-    const struct section *section = section_of_key(&adoption->examples->sections, key);
+    const struct section *section = section_of_key(&installer->examples->sections, key);
     json_t *all =
-        section != NULL ? copy_list(adoption->content, content_kind_word(section->kind)) : NULL;
+        section != NULL ? copy_list(installer->content, content_kind_word(section->kind)) : NULL;
     bool has = json_array_size(all) > 0;
     json_decref(all);
     return has;
 }
 
-bool adoption_holds(const struct adoption *adoption, const struct node *names, bool with_new)
+bool installer_holds(const struct installer *installer, const struct node *names, bool with_new)
 {
     bool holds = true;
     for (const struct node *name = examples_first(names); holds && name != NULL;
          name = examples_next(names, name)) {
         const struct example *one = NULL;
-        holds = has_any(adoption, name->text);
-        while (!holds && (one = examples_find(adoption->examples, name->text, one)) != NULL) {
+        holds = has_any(installer, name->text);
+        while (!holds && (one = examples_find(installer->examples, name->text, one)) != NULL) {
             holds = one->own != NULL && (with_new || !one->is_new);
         }
     }
     return holds;
 }
 
-bool adoption_has(const struct adoption *adoption, const struct programme *programme)
+bool installer_has(const struct installer *installer, const struct programme *programme)
 {
-    return adoption_holds(adoption, programme->takes, false);
+    return installer_holds(installer, programme->takes, false);
 }
 
 /* ---- references ---- */
 
-struct example *adoption_resolve(const struct examples *examples, const struct reference *reference)
+struct example *installer_resolve(const struct examples *examples,
+                                  const struct reference *reference)
 {
     struct example *example = examples->all;
     while (example != NULL && !((reference->kinds >> example->section->kind & 1U) != 0 &&
@@ -178,7 +180,7 @@ struct example *adoption_resolve(const struct examples *examples, const struct r
 }
 
 /* The checker knows which keys are references. Its complaints come when the content is whole. */
-json_t *adoption_read_example(const struct examples *examples, struct example *example)
+json_t *installer_read_example(const struct examples *examples, struct example *example)
 {
     struct checker checker = examples_make_checker(examples);
     json_t *object = check_object(&checker, example->node, example->section->shape);
@@ -187,11 +189,11 @@ json_t *adoption_read_example(const struct examples *examples, struct example *e
     return object;
 }
 
-const struct reference *adoption_find_reference(const struct examples *examples,
-                                                struct example *example, const struct node *node)
+const struct reference *installer_find_reference(const struct examples *examples,
+                                                 struct example *example, const struct node *node)
 {
     if (!example->has_references) {
-        json_decref(adoption_read_example(examples, example));
+        json_decref(installer_read_example(examples, example));
     }
     const struct reference *one = example->references;
     while (one != NULL && one->id != node->text) {
@@ -204,7 +206,7 @@ const struct reference *adoption_find_reference(const struct examples *examples,
 
 struct gathering {
     const struct examples *examples;
-    bool is_for_missing; /* It stops at the examples that the station has. */
+    bool is_for_missing; /* Gathering stops at the examples that the station has. */
     struct need *needs;
 };
 
@@ -218,10 +220,10 @@ static void gather_targets(struct gathering *gathering, struct example *example,
     }
     for (const struct node *node = parent->first; node != NULL; node = node->next) {
         const struct reference *reference =
-            node->kind == NODE_SCALAR ? adoption_find_reference(gathering->examples, example, node)
+            node->kind == NODE_SCALAR ? installer_find_reference(gathering->examples, example, node)
                                       : NULL;
         struct example *target =
-            reference != NULL ? adoption_resolve(gathering->examples, reference) : NULL;
+            reference != NULL ? installer_resolve(gathering->examples, reference) : NULL;
         bool is_outermost = parent == example->node && !str_equal(node->key, "series");
         if (target != NULL && yaml_get(target->node, "with") == NULL &&
             (is_outermost || target->section->kind == CONTENT_FIGURE ||
@@ -245,7 +247,7 @@ static void gather(struct gathering *gathering, struct example *example)
     }
 }
 
-struct need *adoption_list_needs(const struct examples *examples, const struct node *names)
+struct need *installer_list_needs(const struct examples *examples, const struct node *names)
 {
     struct gathering gathering = {.examples = examples};
     for (const struct node *name = examples_first(names); name != NULL;
@@ -258,35 +260,35 @@ struct need *adoption_list_needs(const struct examples *examples, const struct n
     return gathering.needs;
 }
 
-static void take(struct adoption *adoption, struct example *example)
+static void take(struct installer *installer, struct example *example)
 {
-    struct gathering gathering = {adoption->examples, .is_for_missing = true};
+    struct gathering gathering = {installer->examples, .is_for_missing = true};
     gather(&gathering, example);
     for (const struct need *need = gathering.needs; need != NULL; need = need->next) {
-        need->example->own = make_id(adoption, need->example);
+        need->example->own = make_id(installer, need->example);
         need->example->is_new = true;
     }
 }
 
-void adoption_take(struct adoption *adoption, const struct programme *programme)
+void installer_take(struct installer *installer, const struct programme *programme)
 {
-    struct examples *examples = adoption->examples;
+    struct examples *examples = installer->examples;
     for (const struct node *name = examples_first(programme->takes); name; name = name->next) {
         struct example *one = NULL;
         while ((one = examples_find(examples, name->text, one)) != NULL) {
-            take(adoption, one);
+            take(installer, one);
         }
     }
     for (struct example *one = examples->all; one != NULL; one = one->next) {
         const struct node *with = yaml_get(one->node, "with");
-        if (with != NULL && adoption_holds(adoption, with, true) &&
-            !adoption_holds(adoption, with, false)) {
-            take(adoption, one);
+        if (with != NULL && installer_holds(installer, with, true) &&
+            !installer_holds(installer, with, false)) {
+            take(installer, one);
         }
     }
-    tree_merge(examples->arena, adoption->station_keys, programme->station);
+    tree_merge(examples->arena, installer->station_keys, programme->station);
     if (programme->takes != NULL) {
-        (void)tree_set(examples->arena, adoption->taken,
+        (void)tree_set(examples->arena, installer->taken,
                        programme->key != NULL ? programme->key : ORIGIN_ALWAYS, programme->takes);
     }
 }

@@ -1,0 +1,566 @@
+#include "service/updates/base_versions.h"
+
+#include <limits.h>
+
+#include "base/str.h"
+#include "core/content/catalogue/catalogue.h"
+#include "core/content/diff/shared.h"
+#include "service/setup/origin.h"
+#include "service/setup/station.h"
+#include "service/setup/tree.h"
+#include "service/updates/brought.h"
+#include "service/updates/versions.h"
+
+/* If this many objects have another edition's numbers or flags, it is no longer chance. */
+enum { BEYOND_CHANCE = 3 };
+/* An object that has less than this part of any edition only shares its id. */
+enum { RELATED_PART = 5 };
+enum { FIRST_WITH_ERRANDS = 9 }; /* an edition */
+
+json_t *base_versions_hold(const struct base_versions *bases, json_t *value)
+{
+    json_array_append_new(bases->held, value);
+    return value;
+}
+
+/* ---- the station's own changes ---- */
+
+/* The wizard leaves out the tiles whose forms are all declined, so those are not compared. */
+static const json_t *strip_home(const struct base_versions *bases, const struct installed_copy *one,
+                                const json_t *menu)
+{
+    const struct thing thing = {one->kind, one->id, "", ""};
+    json_t *content = base_versions_hold(bases, json_copy((json_t *)bases->content));
+    (void)copy_set(content, &thing, menu);
+    setup_remove_empty_tiles(content, bases->station);
+    return versions_strip(bases, one, copy_holder(content, &thing));
+}
+
+/* Whether the wizard gives this home screen to any kind of station. A station does not remember its
+ * kind. */
+static bool is_home_of_a_kind(const struct base_versions *bases, const struct installed_copy *one)
+{
+    struct arena *arena = bases->editions->arena;
+    const struct station_kinds *kinds = &bases->kinds;
+    struct node *trees[EDITIONS_MAX];
+    if (one->example->section->kind != CONTENT_MENU || one->way != EDITION_WIZARD) {
+        return false;
+    }
+    trees[one->edition] = one->example->node;
+    if (one->edition < bases->editions->current) {
+        editions_find_earlier(bases->editions, one->way, one->example, trees);
+    }
+    const json_t *own = strip_home(bases, one, one->own);
+    const char *key = arena_printf(arena, "%s.%s", one->example->section->key, one->example->id);
+    bool is = false;
+    for (size_t i = 0; !is && i < kinds->n; i++) {
+        if (str_equal(yaml_first(kinds->all[i].entry, "always")->text, key)) {
+            struct node *tree =
+                tree_append(arena, tree_make(arena, NODE_LIST), NULL, trees[one->edition]);
+            tree_merge(arena, tree, yaml_get(kinds->all[i].entry, "home"));
+            is = versions_have_same_entries(
+                own, strip_home(bases, one, versions_make(bases, one, one->edition, tree)));
+        }
+    }
+    return is;
+}
+
+bool base_versions_is_changed(const struct base_versions *bases, const struct installed_copy *one)
+{
+    return one->own != NULL && !versions_equal(bases, one, one->versions[one->edition]) &&
+           !versions_have_same_entries(one->compared,
+                                       versions_strip(bases, one, one->versions[one->edition])) &&
+           !is_home_of_a_kind(bases, one);
+}
+
+/* ---- recognising ---- */
+
+static const char *find_kind(const struct example *example)
+{
+    return content_kind_word(node_flag(example->node, "for_staff") ? CONTENT_JOT
+                                                                   : example->section->kind);
+}
+
+static struct example *find_twin(const struct base_versions *bases, enum edition_way way,
+                                 const struct example *example)
+{
+    struct example *one = bases->editions->ways[way].all;
+    while (one != NULL && (one->section != example->section || !str_equal(one->id, example->id))) {
+        one = one->next;
+    }
+    return one;
+}
+
+static bool is_superseded(const struct base_versions *bases, const struct example *example)
+{
+    return editions_lists(
+        bases->editions, "superseded",
+        arena_printf(bases->editions->arena, "%s/%s", example->section->key, example->id));
+}
+
+static const char *name_update(const struct base_versions *bases, const struct installed_copy *one)
+{
+    const struct example *example = one->example;
+    const char *target = node_word(example->node, "target"), *ref = node_word(example->node, "ref");
+    const char *scope = one->is_shared ? "shared." : "";
+    struct arena *arena = bases->editions->arena;
+    if (yaml_get(example->node, "card") != NULL || is_superseded(bases, example)) {
+        return UPDATE_OF_ERRANDS;
+    }
+    if (editions_lists(bases->editions, "together", example->section->key)) {
+        return arena_printf(arena, "%s%s", scope, one->kind);
+    }
+    return example->section->kind == CONTENT_SERVICE && ref[0] != '\0'
+               ? arena_printf(arena, "%s%s.%s", scope, target, ref)
+               : arena_printf(arena, "%s%s.%s", scope, one->kind, example->id);
+}
+
+static struct installed_copy describe(const struct base_versions *bases, enum edition_way way,
+                                      struct example *example, const char *id)
+{
+    struct installed_copy one = {.kind = find_kind(example),
+                                 .id = id,
+                                 .example = example,
+                                 .way = way,
+                                 .handling = HANDLING_ANY_HOUR};
+    one.own = copy_object(bases->content, one.kind, id);
+    one.is_copy = str_equal(json_word(one.own, "replaces"), example->id);
+    one.is_shared = one.own != NULL ? json_word(one.own, "station")[0] == '\0' : example->is_shared;
+    one.update = name_update(bases, &one);
+    return one;
+}
+
+static void append(struct base_versions *bases, const struct installed_copy *one)
+{
+    struct installed_copy *added = arena_alloc(bases->editions->arena, sizeof *added);
+    *added = *one;
+    json_object_set(bases->recognised,
+                    arena_printf(bases->editions->arena, "%s/%s", one->kind, one->id), json_true());
+    *bases->tail = added;
+    bases->tail = &added->next;
+}
+
+/* Returns the way in which the shared content came. Both ways give it the same ids. */
+static enum edition_way find_shared_way(const struct base_versions *bases)
+{
+    int lead = 0;
+    for (struct example *one = bases->editions->ways[EDITION_FILES].all; one; one = one->next) {
+        struct example *twin = one->is_shared && one->section->kind != CONTENT_SUBJECT
+                                   ? find_twin(bases, EDITION_WIZARD, one)
+                                   : NULL;
+        if (twin == NULL || copy_object(bases->content, find_kind(one), one->id) == NULL) {
+            continue;
+        }
+        struct installed_copy files = describe(bases, EDITION_FILES, one, one->id);
+        struct installed_copy wizard = describe(bases, EDITION_WIZARD, twin, one->id);
+        bool is_current = versions_score_current(bases, &files);
+        if (!versions_score_current(bases, &wizard) && !is_current) {
+            versions_score_earlier(bases, &files);
+            versions_score_earlier(bases, &wizard);
+        }
+        lead += files.scores[versions_find_closest(bases, &files, 1)] -
+                wizard.scores[versions_find_closest(bases, &wizard, 1)];
+    }
+    return lead > 0 ? EDITION_FILES : EDITION_WIZARD;
+}
+
+/* Returns the object's highest score, which is above any other if the object equals the current
+ * edition. */
+static int score_all(const struct base_versions *bases, struct installed_copy *one)
+{
+    if (versions_score_current(bases, one)) {
+        return INT_MAX;
+    }
+    versions_score_earlier(bases, one);
+    return one->scores[versions_find_closest(bases, one, 1)];
+}
+
+static bool may_be_fitted(const struct base_versions *bases, const struct installed_copy *unfitted,
+                          enum handling handling)
+{
+    bool may = false;
+    if (unfitted->is_shared || unfitted->example->section->kind != CONTENT_REQUEST ||
+        bases->kinds.root == NULL) {
+        return false;
+    }
+    for (int n = 1; !may && n <= bases->editions->current; n++) {
+        may = handling_changes(handling, unfitted->versions[n]);
+    }
+    return may && (handling != HANDLING_RELAY ||
+                   handling_is_asked(&bases->kinds, unfitted->example, bases->editions->arena));
+}
+
+/* A station does not remember how its forms were fitted, so the handling that explains most of the
+ * form counts. Returns the score as score_all does. */
+static int score_best_handling(const struct base_versions *bases, struct installed_copy *one)
+{
+    const struct installed_copy unscored = *one;
+    int best = score_all(bases, one);
+    const struct installed_copy unfitted = *one;
+    for (enum handling handling = 0; best < INT_MAX && handling < HANDLINGS; handling++) {
+        struct installed_copy fitted = unscored;
+        fitted.handling = handling;
+        int score = may_be_fitted(bases, &unfitted, handling) ? score_all(bases, &fitted) : 0;
+        if (score > best) {
+            best = score;
+            *one = fitted;
+        }
+    }
+    return best;
+}
+
+static void recognise(struct base_versions *bases, struct installed_copy one)
+{
+    if (one.own == NULL || editions_lists(bases->editions, "own", one.example->section->key)) {
+        return;
+    }
+    if (copy_object(bases->recognised, one.kind, one.id) != NULL) {
+        return;
+    }
+    if (score_best_handling(bases, &one) == INT_MAX) {
+        append(bases, &one);
+        return;
+    }
+    int closest = versions_find_closest(bases, &one, 1);
+    const json_t *whole = versions_strip(bases, &one, one.versions[closest]);
+    if (one.example->section->kind == CONTENT_CALENDAR ||
+        one.scores[closest] * RELATED_PART >= versions_score_value(whole, whole, false)) {
+        append(bases, &one);
+    }
+}
+
+static void recognise_all(struct base_versions *bases, enum edition_way shared_way)
+{
+    struct examples *ways = bases->editions->ways;
+    for (struct example *one = ways[shared_way].all; one != NULL; one = one->next) {
+        const char *copy = one->is_shared && one->section->kind == CONTENT_REQUEST
+                               ? shared_find_own(bases->content, bases->station, one->id)
+                               : NULL;
+        if (copy != NULL) {
+            recognise(bases, describe(bases, shared_way, one, copy));
+        }
+        if (one->is_shared) {
+            recognise(bases, describe(bases, shared_way, one, one->id));
+        }
+    }
+    for (struct example *one = ways[EDITION_FILES].all; one != NULL; one = one->next) {
+        if (!one->is_shared && one->own != NULL) {
+            recognise(bases, describe(bases, EDITION_FILES, one, one->id));
+        }
+    }
+    for (struct example *one = ways[EDITION_WIZARD].all; one != NULL; one = one->next) {
+        if (one->own != NULL && str_starts(one->own, bases->station)) {
+            recognise(bases, describe(bases, EDITION_WIZARD, one, one->own));
+        }
+    }
+}
+
+static void begin_installers(struct base_versions *bases)
+{
+    struct examples *ways = bases->editions->ways;
+    installer_begin(&bases->installers[EDITION_WIZARD], &ways[EDITION_WIZARD], bases->station,
+                    bases->content);
+    bases->installers[EDITION_FILES] = bases->installers[EDITION_WIZARD];
+    bases->installers[EDITION_FILES].examples = &ways[EDITION_FILES];
+    for (struct example *one = ways[EDITION_FILES].all; one != NULL; one = one->next) {
+        bool is_there = copy_object(bases->content, find_kind(one), one->id) != NULL;
+        const struct example *twin = is_there ? NULL : find_twin(bases, EDITION_WIZARD, one);
+        one->own = is_there ? one->id : twin != NULL ? twin->own : NULL;
+    }
+}
+
+/* ---- dating ---- */
+
+/* Returns 0 if the record does not say. */
+static int read_edition(const json_t *record, const char *key)
+{
+    return (int)json_integer_value(json_object_get(record, key));
+}
+
+const json_t *base_versions_find_record(const struct base_versions *bases,
+                                        const struct installed_copy *one)
+{
+    return origin_find(bases->content, one->is_shared ? "" : bases->station,
+                       arena_printf(bases->editions->arena, UPDATE_RECORD "%s", one->update));
+}
+
+static void lower(int *since, int edition)
+{
+    *since = edition > 0 && edition < *since ? edition : *since;
+}
+
+/* A programme that was added later is no older than its record says. A copy may be, because it was
+ * made from the shared form that was in force. */
+static void date_programme(struct base_versions *bases, const json_t *record)
+{
+    const json_t *first = json_object_get(bases->content, origin_find_first(record));
+    for (struct installed_copy *one = bases->all; one != NULL; one = one->next) {
+        if (one->own == first && !one->is_copy) {
+            one->edition = read_edition(record, "edition");
+        }
+    }
+}
+
+/* Returns whether any record names an edition. */
+static bool date_by_records(struct base_versions *bases)
+{
+    json_t *records = copy_list(bases->content, content_kind_word(CONTENT_ORIGIN));
+    bool is_dated = false;
+    for (size_t i = 0; i < json_array_size(records); i++) {
+        const json_t *record = json_array_get(records, i);
+        int *since = &bases->since[json_word(record, "station")[0] == '\0'];
+        lower(since, read_edition(record, "since"));
+        lower(since, read_edition(record, "edition"));
+        date_programme(bases, record);
+        is_dated = is_dated || read_edition(record, "since") + read_edition(record, "edition") > 0;
+    }
+    json_decref(records);
+    return is_dated;
+}
+
+static void date_by_wording(struct base_versions *bases)
+{
+    for (const struct installed_copy *one = bases->all; one != NULL; one = one->next) {
+        int best = one->scores[versions_find_closest(bases, one, 1)],
+            newest = bases->editions->current;
+        while (one->versions[newest] == NULL || one->scores[newest] <= best - TEXT_SCORE) {
+            newest--;
+        }
+        lower(&bases->since[one->is_shared || one->is_copy], newest);
+    }
+}
+
+/* Counts the objects that have something from after this edition which no update has brought. */
+static int count_later(const struct base_versions *bases, int edition, bool is_only_shared)
+{
+    int count = 0;
+    for (const struct installed_copy *one = bases->all; one != NULL; one = one->next) {
+        count += (one->is_shared || !is_only_shared) &&
+                 read_edition(base_versions_find_record(bases, one), "edition") == 0 &&
+                 versions_is_later(bases, one, edition);
+    }
+    return count;
+}
+
+/* Staff may put back many values of one sort, but hardly every change that a release has made. */
+static void date_by_values(struct base_versions *bases)
+{
+    int current = bases->editions->current, edition = current, outdated = 0;
+    for (const struct installed_copy *one = bases->all; one != NULL; one = one->next) {
+        int newest = current;
+        while (newest > 0 && (one->versions[newest] == NULL ||
+                              !versions_equal(bases, one, one->versions[newest]))) {
+            newest--;
+        }
+        outdated += newest > 0 && newest < current;
+        lower(&edition, newest);
+    }
+    if (outdated >= BEYOND_CHANCE && count_later(bases, edition, false) == 0) {
+        lower(&bases->since[0], edition);
+        lower(&bases->since[1], edition);
+    }
+}
+
+static void find_ages(struct base_versions *bases)
+{
+    int *own = &bases->since[0], *shared = &bases->since[1];
+    *own = *shared = bases->editions->current;
+    bool is_recorded = date_by_records(bases);
+    int recorded = *own;
+    date_by_wording(bases);
+    if (!is_recorded) {
+        date_by_values(bases);
+    }
+    /* The shared content has no record before its first update. It came with the station or before
+     * it, unless somebody has loaded newer files since. */
+    int station = is_recorded ? recorded : *own;
+    if (station < *shared && count_later(bases, station, true) < BEYOND_CHANCE) {
+        *shared = station;
+    }
+}
+
+/* Returns the oldest edition that the object can have. */
+static int find_least(const struct base_versions *bases, const struct installed_copy *one)
+{
+    int taken = read_edition(base_versions_find_record(bases, one), "edition");
+    int since = bases->since[one->is_shared];
+    lower(&since, one->is_copy ? bases->since[1] : 0);
+    return taken > since ? taken : since;
+}
+
+/* Staff may have estimated a year that no edition had. Its official holidays are an update too. */
+static bool is_own_estimate(const struct base_versions *bases, const struct installed_copy *one)
+{
+    return json_is_false(json_object_get(one->own, "announced")) &&
+           json_is_true(json_object_get(one->versions[one->edition], "announced")) &&
+           read_edition(base_versions_find_record(bases, one), "edition") <
+               bases->editions->current;
+}
+
+/* ---- objects that are new to the station ---- */
+
+static void add_new(struct base_versions *bases, struct installed_copy one)
+{
+    for (int way = 0; way < EDITION_WAYS; way++) {
+        struct example *twin = find_twin(bases, (enum edition_way)way, one.example);
+        if (twin != NULL) {
+            twin->own = one.id;
+        }
+    }
+    one.edition = find_least(bases, &one);
+    append(bases, &one);
+}
+
+/* If the station lacks an object that its edition had, staff have removed that object. But every
+ * station needs the calendars of this year and the coming ones. */
+static bool is_news(struct base_versions *bases, const struct installed_copy *one)
+{
+    struct editions *editions = bases->editions;
+    int64_t year = 0;
+    if (one->example->section->kind == CONTENT_CALENDAR) {
+        return read_edition(base_versions_find_record(bases, one), "edition") < editions->current &&
+               str_to_int(one->id, date_of_day(editions->ways[one->way].today).year, INT32_MAX,
+                          &year);
+    }
+    int least = find_least(bases, one);
+    return least < editions->current && least < editions_find_first(editions, one->example) &&
+           !editions_lists(editions, "own", one->example->section->key);
+}
+
+/* A programme brings what its outermost keys name, so its update does too. */
+static void add_targets(struct base_versions *bases, const struct installed_copy *one)
+{
+    struct examples *examples = &bases->editions->ways[one->way];
+    for (const struct node *key = one->example->node->first; key != NULL; key = key->next) {
+        const struct reference *reference =
+            key->kind == NODE_SCALAR ? installer_find_reference(examples, one->example, key) : NULL;
+        struct example *target = reference != NULL ? installer_resolve(examples, reference) : NULL;
+        if (target == NULL || target->own != NULL || target->is_shared) {
+            continue;
+        }
+        const char *id = one->way == EDITION_FILES
+                             ? target->id
+                             : arena_printf(examples->arena, "%s-%s", bases->station, target->id);
+        struct installed_copy added = describe(bases, one->way, target, id);
+        if (added.own == NULL && is_news(bases, &added)) {
+            add_new(bases, added);
+        }
+    }
+}
+
+/* Earlier editions had five errands as programmes, which few stations took. So every errand counts
+ * as new until the station has taken their update, unless staff have stopped its programme. */
+static bool is_new_errand(const struct base_versions *bases, const struct installed_copy *one)
+{
+    const char *key = arena_printf(bases->editions->arena, "pages.%s", one->example->id);
+    return str_equal(one->update, UPDATE_OF_ERRANDS) && yaml_get(one->example->node, "with") &&
+           find_least(bases, one) < FIRST_WITH_ERRANDS &&
+           origin_find(bases->content, bases->station, key) == NULL;
+}
+
+/* A station that was made from the example files is only brought the errands. */
+static void add_brought(struct base_versions *bases, enum edition_way shared_way)
+{
+    const struct need *need = brought_list_missing(&bases->installers[EDITION_WIZARD]);
+    for (; need != NULL; need = need->next) {
+        struct installed_copy added = describe(
+            bases, EDITION_WIZARD, need->example,
+            arena_printf(bases->editions->arena, "%s-%s", bases->station, need->example->id));
+        added.is_offered = true;
+        if (added.own == NULL && (is_new_errand(bases, &added) ||
+                                  (shared_way == EDITION_WIZARD && is_news(bases, &added)))) {
+            add_new(bases, added);
+        }
+    }
+}
+
+/* An object whose only correction is such a link looks current while the station lacks the target.
+ */
+static bool links_to_new(const struct base_versions *bases, const struct installed_copy *one)
+{
+    (void)installer_find_reference(&bases->editions->ways[one->way], one->example,
+                                   one->example->node);
+    for (const struct reference *link = one->example->references; link != NULL; link = link->next) {
+        const struct example *target = installer_resolve(&bases->editions->ways[one->way], link);
+        if (target != NULL && target->own != NULL &&
+            copy_object(bases->content, find_kind(target), target->own) == NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_condition(const struct node *parent)
+{
+    const struct node *node = parent->first;
+    while (node != NULL && yaml_get(node, "with") == NULL && !has_condition(node)) {
+        node = node->next;
+    }
+    return node != NULL;
+}
+
+/* The current edition is made again if the new objects may add links or entries to it. */
+static const json_t *find_shipped(const struct base_versions *bases,
+                                  const struct installed_copy *one)
+{
+    int current = bases->editions->current;
+    bool is_made = one->own != NULL && !links_to_new(bases, one) &&
+                   (one->edition == current || !has_condition(one->example->node));
+    return is_made ? one->versions[current] : versions_make(bases, one, current, NULL);
+}
+
+void base_versions_find(struct editions *editions, const char *station, const json_t *content,
+                        struct base_versions *out)
+{
+    *out = (struct base_versions){
+        .editions = editions, .station = station, .content = content, .held = json_array()};
+    out->tail = &out->all;
+    out->recognised = base_versions_hold(out, json_object());
+    if (kinds_read(editions->arena, &out->kinds) != OK) {
+        out->kinds = (struct station_kinds){0};
+        editions->status = ERR_PARSE;
+    }
+    begin_installers(out);
+    enum edition_way shared_way = find_shared_way(out);
+    recognise_all(out, shared_way);
+    find_ages(out);
+    for (struct installed_copy *one = out->all; one != NULL; one = one->next) {
+        bool is_current = versions_find_closest(out, one, 1) == editions->current;
+        int least = is_current ? editions->current : find_least(out, one);
+        one->edition = versions_find_closest(out, one, least > one->edition ? least : one->edition);
+        if (is_own_estimate(out, one)) {
+            one->edition--;
+            one->versions[one->edition] = one->own;
+        }
+        one->base = one->versions[one->edition];
+    }
+    for (struct example *one = editions->ways[shared_way].all; one != NULL; one = one->next) {
+        if (one->is_shared && one->own == NULL) {
+            struct installed_copy added = describe(out, shared_way, one, one->id);
+            if (added.own == NULL && is_news(out, &added)) {
+                add_new(out, added);
+            }
+        }
+    }
+    if (out->since[0] < editions->current) {
+        add_brought(out, shared_way);
+    }
+    for (const struct installed_copy *one = out->all; one != NULL; one = one->next) {
+        if (one->edition < editions->current && !one->is_shared) {
+            add_targets(out, one);
+        }
+    }
+    for (struct installed_copy *one = out->all; one != NULL; one = one->next) {
+        one->shipped = find_shipped(out, one);
+        if (one->edition < editions->current && is_superseded(out, one->example)) {
+            one->base = base_versions_is_changed(out, one) ? one->base : one->own;
+            one->shipped = NULL;
+        }
+    }
+}
+
+void base_versions_fini(struct base_versions *bases)
+{
+    json_decref(bases->held);
+    bases->held = NULL;
+}
