@@ -16,11 +16,10 @@
 
 #define KEPT                                                                                       \
     " FROM envelope e JOIN op o ON o.n = e.op WHERE e.box IS NOT NULL"                             \
-    " AND o.kind NOT IN('search_miss', 'search_dismiss', 'use_day',"
-" 'channel_add', 'staff_phone')"
+    " AND o.kind NOT IN('search_miss', 'search_dismiss', 'use_day',"                               \
+    " 'channel_add', 'staff_phone')"
 
-    static struct ledger_call
-    begin_call(struct story *story, char actor)
+static struct ledger_call begin_call(struct story *story, char actor)
 {
     return (struct ledger_call){.store = story->data.store,
                                 .keys = &story->data.keys,
