@@ -28,7 +28,7 @@ static const struct code_range in_font[] = {
 static const struct code_range modifiers[] = {{0x200d, 0x200d},   {0x20e3, 0x20e3},
                                               {0xfe00, 0xfe0f},   {0x1f3fb, 0x1f3ff},
                                               {0xe0020, 0xe007f}, {0xe0100, 0xe01ef}};
-/* Leaving these out would change what a text says. */
+/* Substitutes for the emoji that cannot be dropped without changing a text's meaning. */
 static const struct {
     uint32_t point;
     const char *sign;

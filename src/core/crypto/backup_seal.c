@@ -24,8 +24,9 @@ enum {
 static const char *const titles[BACKUP_KINDS] = {
     "yizhan sealed 1 sqlite3\n", "yizhan sealed 1 pg_dump\n", "yizhan sealed 1 journal\n"};
 
-/* The head as it is stored. The keys follow it, and the first chunk authenticates both. Numbers are
- * big-endian. The last chunk is the first that is shorter than CHUNK, and may be empty. */
+/* The header of a sealed backup, as stored in the file. The sealed keys follow it, and the first
+ * chunk authenticates both. Numbers are big-endian. The data ends with a chunk shorter than CHUNK,
+ * which may be empty. */
 struct stored_head {
     unsigned char title[TITLE_LEN], hub[KEY_SIZE], lock[ID_BYTES];
     unsigned char made_at[NUMBER], kept_until[NUMBER], keys_len[NUMBER], data_len[NUMBER];
@@ -47,7 +48,8 @@ static void put_number(unsigned char out[NUMBER], int64_t number)
     }
 }
 
-/* The first two bytes are left out, so that no sum of these numbers overflows. */
+/* Reads a big-endian number. The first two bytes are left out, so that no sum of these numbers
+ * overflows. */
 static int64_t take_number(const unsigned char bytes[NUMBER])
 {
     int64_t number = 0;
@@ -57,14 +59,15 @@ static int64_t take_number(const unsigned char bytes[NUMBER])
     return number;
 }
 
-/* ERR_PARSE: the file ends too early. */
+/* Reads exactly `len` bytes at offset `at`. Returns ERR_PARSE if the file ends too early. */
 static enum status read_at(int fd, void *out, size_t len, int64_t at)
 {
     ssize_t n = pread(fd, out, len, at);
     return n < 0 ? ERR_IO : (size_t)n < len ? ERR_PARSE : OK;
 }
 
-/* A short write to a file means that its disk is full. */
+/* Writes `len` bytes at offset `at`. A short write returns ERR_FULL, because it means that the disk
+ * is full. */
 static enum status write_at(int fd, const void *data, size_t len, int64_t at)
 {
     ssize_t n = pwrite(fd, data, len, at);

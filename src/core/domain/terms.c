@@ -13,14 +13,16 @@ static bool is_request(const struct ticket_terms *terms)
     return terms->state >= TERMS_OPEN;
 }
 
-/* A holder who hears only a new start expects the old length or the old time of ending. */
+/* Returns whether the session's end must be told separately. It need not be if the end or the
+ * length is unchanged, or if the booking has its own time slot. */
 static bool has_other_end(const struct ticket_terms *known, const struct ticket_terms *truth)
 {
     return !truth->has_turns && known->ends_at != truth->ends_at &&
            known->ends_at - known->starts_at != truth->ends_at - truth->starts_at;
 }
 
-/* A holder without a time of her own goes by the session's start. */
+/* Returns whether the time to come differs from the known one. For a holder without an assigned
+ * time, the session's start is compared. */
 static bool has_other_time(const struct ticket_terms *known, const struct ticket_terms *truth)
 {
     bool has_place = truth->state == TERMS_PLACE;

@@ -31,13 +31,15 @@ bool level_is_outdated(struct store *store, const char *kiosk)
     return read_level(store, kiosk, name) < LEVEL_MINIMUM;
 }
 
-/* The rows of these tables may gain fields, but must never change their meaning. */
+/* The tables whose rows are still sent to outdated kiosks. These rows may gain fields, but must
+ * never change their meaning. */
 static const char *const lasting_tables[] = {
     "alarm",  "reach",   "reach_ways", "response", "member", "kiosk",      "setting",     "erased",
     "remote", "verdict", "card",       "call",     "pool",   "desk_order", "session_off",
 };
 
-/* The kiosk keeps its content whole, and its ops go on naming the revision that visitors saw. */
+/* Returns whether the row is part of the content or its revision. An outdated kiosk gets none of
+ * these, so that its content stays consistent and its ops name the revision that visitors saw. */
 static bool is_of_content(const char *table, const char *key)
 {
     return str_equal(table, "content") || str_equal(table, "timeline") ||

@@ -37,16 +37,17 @@
 const char format_56_news[] =
     "CREATE TABLE holder_terms("
     "  ticket TEXT PRIMARY KEY,"
-    "  printed TEXT NOT NULL," /* on her slip */
+    "  printed TEXT NOT NULL," /* the terms printed on the resident's slip */
     "  known TEXT NOT NULL,"
     "  truth TEXT NOT NULL,"
-    "  before_text TEXT NOT NULL DEFAULT ''," /* what she knew before the last text */
+    "  before_text TEXT NOT NULL DEFAULT ''," /* `known` before the last text message */
     "  shown_at INTEGER NOT NULL DEFAULT 0,"
     "  changed_at INTEGER NOT NULL DEFAULT 0,"
     "  since INTEGER NOT NULL DEFAULT 0,"
     "  texted_at INTEGER NOT NULL DEFAULT 0,"
     "  listed_until INTEGER NOT NULL DEFAULT 0,"
-    "  is_relayed INTEGER NOT NULL DEFAULT 0," /* A building head is to bring her news. */
+    /* 1 if a building's representative is to pass on the news */
+    "  is_relayed INTEGER NOT NULL DEFAULT 0,"
     "  tries INTEGER NOT NULL DEFAULT 0,"
     "  result TEXT NOT NULL DEFAULT '',"
     "  tried_at INTEGER NOT NULL DEFAULT 0"
@@ -56,8 +57,9 @@ const char format_56_news[] =
     "  ticket TEXT NOT NULL, ended_at INTEGER NOT NULL, terms TEXT NOT NULL,"
     "  PRIMARY KEY(ticket, ended_at)"
     ") STRICT, WITHOUT ROWID;"
-    /* A holder knows the truth, apart from what the list of people to tell had for her. That list
-     * kept a booking for a week after its end. Any other length stands for an end that she missed. */
+    /* Fill in the bookings that ended at most a week ago, as the old list of people to tell did. A
+     * holder is assumed to know the current terms, except for changes on that list. An untold
+     * change of the end is recorded by making the known length 60 seconds longer. */
     "INSERT INTO holder_terms(ticket, printed, known, truth, shown_at, changed_at, texted_at,"
     " result, tried_at) SELECT y.ticket,"
     BOOKED("CASE WHEN y.promoted > 0 THEN 2 ELSE y.state END", "0", "y.printed_at",
@@ -100,8 +102,9 @@ const char format_56_news[] =
     " listed_until = CASE WHEN known <> truth THEN " FOR_GOOD
     " ELSE (SELECT max(b.ends_at) FROM booking b WHERE b.ticket = holder_terms.ticket) END"
     " WHERE changed_at <> 0;"
-    /* Unread replies keep their mark, but make no call. A queued text about a visit that is off
-     * keeps its reason. */
+    /* Fill in the requests. Unread replies stay unread, but do not put the resident on the list to
+     * call. Where a text about a cancelled visit is queued, the visit is recorded as known, so that
+     * the text is still sent. */
     "INSERT INTO holder_terms(ticket, printed, known, truth) SELECT x.ticket, '',"
     ASKED("coalesce(CAST(x.lost ->> 'number' AS INTEGER), x.visit_at)",
           "coalesce(CAST(x.lost ->> 'until' AS INTEGER), x.visit_until)",

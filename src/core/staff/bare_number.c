@@ -78,9 +78,9 @@ bool bare_number_is_holders_move(enum op_kind kind)
            kind == OP_CHECK_IN;
 }
 
-/* A kiosk of release 0.8 does not say what it has seen, and moves a scanned slip's other dates by
- * their numbers. Offline, it also tells a visitor with a short code that her cancellation or her
- * answer is noted, and she relies on that. */
+/* Returns whether to accept a move without proof from a kiosk of release 0.8, which sends none.
+ * Such a kiosk moves a scanned slip's other dates by number. Offline, it also tells a visitor with
+ * a short code that a cancellation or answer is noted, and the visitor relies on that. */
 static bool counts_from_release_0_8(const struct application *a)
 {
     struct slip_date dates[BOOKING_DATES_MAX];

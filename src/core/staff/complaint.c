@@ -31,14 +31,15 @@ bool complaint_is_offered(const struct request_kind *form)
     return find_question(form, ANSWER_COMPLAINT) != NULL;
 }
 
-/* An answer is OPTION or OPTION.DETAIL. */
+/* Returns whether the answer, written as OPTION or OPTION.DETAIL, chooses this option. */
 static bool is_option(const json_t *value, const char *option)
 {
     const char *id = json_string_value(value);
     return id != NULL && strcspn(id, ".") == strlen(option) && str_starts(id, option);
 }
 
-/* An encrypted answer cannot be read here, so it counts as given. */
+/* Returns whether the request may have chosen this option. An encrypted answer cannot be read here,
+ * so it counts as given. */
 static bool may_have_answer(const struct request_kind *form, const json_t *body, const char *option)
 {
     const struct field *question = find_question(form, option);
@@ -80,7 +81,8 @@ struct complaint {
     instant filed_at;
 };
 
-/* A correction of the answers can make a complaint, but cannot unmake one. */
+/* Returns whom the request complains about, with its station and time. The higher subject of the
+ * original and the corrected answers counts, so that a correction cannot hide a complaint. */
 static struct complaint read_complaint(struct store *store, const char *ticket)
 {
     struct complaint found = {.subject = ABOUT_NO_STAFF};
@@ -109,8 +111,9 @@ bool complaint_is_about_staff(struct store *store, const char *ticket)
     return read_complaint(store, ticket).subject != ABOUT_NO_STAFF;
 }
 
-/* Lists the id and name of the managers above the station's own. One who has left since
- * `promised_at` still counts, so that her leaving does not hand a complaint to its subject. */
+/* Queries the id and name of the managers of all stations who rank above this station's own. One
+ * who has left since `promised_at` still counts, so that a complaint does not then fall to the
+ * manager whom it is about. */
 static struct query *list_others(struct store *store, const char *station, instant promised_at)
 {
     return db_query(

@@ -11,7 +11,8 @@
 #include "core/store/internal.h"
 #include "core/store/records/query.h"
 
-/* A phone's token of release 0.8 may be dated a few seconds after its ticket. */
+/* A staff copy of a slip is dated this long after the original. The gap is a minute because release
+ * 0.8 may date a phone's original a few seconds after its ticket. */
 enum { STAFF_COPY_AFTER_S = MINUTE_S, COPIES = COPY_PLAIN + 1 };
 
 bool slip_issue_find(struct store *store, const char *ticket, struct slip_issue *out)
@@ -184,14 +185,16 @@ void slip_code_each(struct store *store, struct slip_keys keys, const char *stat
                                   "si", station, (int64_t)NUMBER_OF_HUB);
     while (query_next(rows)) {
         uint32_t enrolment = (uint32_t)query_int(rows, 0);
-        try_numbers(&search, enrolment, code, COPY_OWN); /* It may be an old code. */
+        /* Release 0.8 printed unencrypted codes, so the code is first tried as it is. */
+        try_numbers(&search, enrolment, code, COPY_OWN);
         bool has_cipher = make_cipher(store, keys, enrolment, &cipher);
         for (enum slip_copy copy = COPY_OWN; has_cipher && copy <= COPY_PLAIN; copy++) {
             try_numbers(&search, enrolment, code_cipher_decrypt(&cipher, copy, code), copy);
         }
     }
     keys_wipe(&cipher, sizeof cipher);
-    /* Each voided slip has a shuffle of its own. */
+    /* A voided slip's codes also depend on the time of voiding, so each such slip is tried
+     * separately. */
     rows =
         db_query(store->db, "SELECT number FROM ticket WHERE voided_at <> 0 AND lead = number", "");
     while (query_next(rows)) {

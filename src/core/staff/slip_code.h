@@ -1,4 +1,5 @@
-/* The copies of a slip and their short codes. One slip covers all dates of a booking.
+/* Tells the copies of a slip apart, and makes and looks up their short codes. One slip covers all
+ * dates of a booking.
  *
  * The resident's own copy is made with the ticket. Staff never see its codes: a slip that they
  * print or read out is another copy, with a token and a short code of its own. A token's time of
@@ -19,26 +20,29 @@
 
 struct json_t;
 
-/* A kiosk's `book` or `file` has this member if its slip has no old code. */
+/* The JSON key that a kiosk's `book` or `file` op has if its slip bears an encrypted short code,
+ * unlike those of release 0.8. */
 #define SLIP_CODE_MARK "coded"
 
-/* Printed codes depend on these values. */
+/* The kinds of copy of a slip. The values must not change, because printed codes are computed from
+ * them. */
 enum slip_copy {
     COPY_OWN,
     COPY_STAFF,
-    /* It has no token, because the member who printed it may not read the door password. */
+    /* A staff copy without a token, printed by a member who may not read the door password. */
     COPY_PLAIN,
 };
 
 struct slip_issue {
-    char number[TICKET_SIZE]; /* that is printed on the slip */
+    char number[TICKET_SIZE]; /* the number that is printed on the slip */
     bool is_request;
     bool has_old_code;
-    instant made_at;   /* by the clock of its maker */
+    instant made_at;   /* by the clock of the kiosk or hub that made the slip */
     instant voided_at; /* Copies that are dated earlier are void. 0: none is. */
 };
 
-/* `ticket` is any date of the slip. False: this node does not have the slip. */
+/* Reads how the slip was issued. `ticket` is the number of any of its dates. Returns false if this
+ * kiosk or hub does not have the slip. */
 bool slip_issue_find(struct store *store, const char *ticket, struct slip_issue *out);
 /* The time of issue that this copy bears. */
 instant slip_issue_date(const struct slip_issue *issue, enum slip_copy copy);
@@ -46,12 +50,13 @@ instant slip_issue_date(const struct slip_issue *issue, enum slip_copy copy);
 instant slip_read_token_date(const char *ticket, const char *token);
 /* Whether the copy with this time of issue came from staff. */
 bool slip_is_from_staff(struct store *store, const char *ticket, instant issued_at);
-/* Whether the op with this body was made with such a copy. */
+/* Returns whether the op with this body was made with a copy of the slip that came from staff. */
 bool slip_is_reprint_used(struct store *store, const struct json_t *body);
 /* Whether staff have voided the copy with this time of issue, as far as this node knows. */
 bool slip_is_void(struct store *store, const char *ticket, instant issued_at);
 
-/* Either may be NULL. A hub knows the codes of all slips, and a kiosk those of its own. */
+/* The keys from which short codes are computed; either may be NULL. A hub can compute the codes of
+ * all slips, and a kiosk those of its own. */
 struct slip_keys {
     const struct hub_keys *hub;
     const struct kiosk_keys *own;
@@ -60,14 +65,15 @@ struct slip_keys {
 /* Writes the digits of this copy's code, or "" if this node cannot know them. */
 void slip_code_write(struct store *store, struct slip_keys keys, const char *ticket,
                      enum slip_copy copy, char out[NUMBER_SHORT_SIZE]);
-/* The same for the copy that has this token, which the caller has checked. */
+/* Like slip_code_write, for the copy that bears this token. The caller must have verified the
+ * token. */
 void slip_code_write_for_token(struct store *store, struct slip_keys keys, const char *ticket,
                                const char *token, char out[NUMBER_SHORT_SIZE]);
 
 struct slip_match {
     struct slip_issue issue;
     enum slip_copy copy;
-    bool opens_all; /* The code is worth as much as its copy's token. */
+    bool opens_all; /* The code gives the same access as the token of its copy. */
 };
 /* Calls `consider` for each slip that has this code on a copy that is not void. With a station, it
  * may leave out the slips of other stations' kiosks. */

@@ -44,9 +44,9 @@ struct fetching {
     const char *target;
     char part[PATH_MAX];
     struct recovery recovery;
-    char first[LINE_SIZE]; /* the first kiosk that has given a good copy */
+    char first[LINE_SIZE]; /* the id of the first kiosk that has sent a valid copy */
     int kiosks;
-    instant until; /* The best copy has everything up to then. */
+    instant until; /* The best copy so far has all changes up to this time. */
     bool has_warned;
 };
 
@@ -100,7 +100,7 @@ static int receive(struct fetching *f, int peer, const char *kiosk)
     bool is_written = fd >= 0;
     for (ssize_t len = 0; is_written && room > 0 && (len = read(peer, piece, sizeof piece)) > 0;
          room -= len) {
-        errno = ENOSPC; /* what a short write means */
+        errno = ENOSPC; /* A short write sets no errno, but means that the disk is full. */
         is_written = write(fd, piece, (size_t)len) == len;
     }
     int error = errno;
@@ -124,7 +124,8 @@ static int receive(struct fetching *f, int peer, const char *kiosk)
     return EXIT_SUCCESS;
 }
 
-/* The kiosks' usual requests arrive here too, and are dropped. */
+/* Serves one connection: if a kiosk offers a copy for this recovery code, receives the copy. The
+ * kiosks' ordinary requests to the hub arrive here too, and are ignored. */
 static int serve(struct fetching *f, int peer)
 {
     char line[LINE_SIZE] = "", kiosk[LINE_SIZE], its[LINE_SIZE], lock[RECOVERY_NAME_SIZE];

@@ -60,7 +60,8 @@ static enum status write_segment(const struct unsealing *unsealing, const struct
     return OK;
 }
 
-/* Reads the segments from `at` to the end of the file. */
+/* Decrypts each journal segment from offset `at` to the end of the file into a numbered file of its
+ * own. */
 static enum status write_parts(struct unsealing *unsealing, const struct hub_keys *keys, int fd,
                                int64_t at)
 {

@@ -75,7 +75,8 @@ static enum status append(struct store *reader, const struct hub_keys *keys, int
         !location_is_url(store_path(reader))) {
         return ERR_FULL;
     }
-    /* Bytes beyond the recorded size are of a part that was never given out. */
+    /* Cut off any bytes beyond the recorded size. They belong to an addition that no kiosk has
+     * received. */
     enum status status =
         ftruncate(fd, copy->size) == 0
             ? journal_part_seal(reader, keys, &copy->mark, to, scratch, fd, &copy->size)
@@ -113,7 +114,7 @@ bool backup_copy_extend(struct store *reader, const struct hub_keys *keys, insta
     return status == OK;
 }
 
-/* A backup that was made meanwhile has begun another copy. */
+/* Stores the record of the extended copy, unless a new backup has replaced that copy meanwhile. */
 void backup_copy_update(struct store *store, const struct backup_extension *extension)
 {
     struct backup_copy present;

@@ -45,7 +45,7 @@ void backup_handover_limit_waits(int socket)
     (void)setsockopt(socket, SOL_SOCKET, SO_SNDTIMEO, &silence, sizeof silence);
 }
 
-/* Cuts `url` into pieces. Returns -1 if nobody answers. */
+/* Connects to the URL's host and returns the socket, or -1. The string `url` is modified. */
 static int connect_to(char *url)
 {
     const char *port = str_starts(url, "https") ? "443" : "80";

@@ -76,7 +76,9 @@ static void delete_file(struct held_file *file, const char *reason)
     read_file(file);
 }
 
-/* One wrong clock must not delete the copy, so the kiosk's and the hub's have to agree. */
+/* Returns whether the copy is past `kept_until`. The kiosk's clock and the hub's must both say so,
+ * so that one wrong clock cannot delete the copy. A kiosk clock that is obviously unset is
+ * ignored. */
 static bool has_expired(const struct backup_holder *holder, struct store *store, instant kept_until)
 {
     int64_t offset_s = 0;
@@ -108,7 +110,8 @@ static struct held_file *find_growing(struct backup_holder *holder)
     return &holder->files[holder->files[NEXT].size > 0 ? NEXT : HELD];
 }
 
-/* The room leaves enough for an update, so that one does not cost the copy. */
+/* Appends the id and size of the held copy, and the free space, to the kiosk's report. Space for a
+ * software update is deducted, so that an update does not force the copy to be deleted. */
 void backup_holder_put_report(struct backup_holder *holder, struct buf *out)
 {
     const struct held_file *file = find_growing(holder);
@@ -119,7 +122,8 @@ void backup_holder_put_report(struct backup_holder *holder, struct buf *out)
     }
 }
 
-/* The kiosk cannot check the file, so each piece is synced before the next one follows it. */
+/* Writes one piece of the backup, and returns whether that worked. Each piece is synced at once,
+ * because the kiosk cannot check the encrypted file for gaps. */
 static bool write_piece(struct held_file *file, const json_t *offer)
 {
     const char *hex = row_text(offer, "bytes");

@@ -19,7 +19,8 @@ enum { PART_BYTES = 64 << 10, NOTED_EVERY_S = 10 * MINUTE_S, PLACE_KEPT_S = DAY_
 
 static const char *const meta_keys[BACKUP_PLACES] = {META_BACKUP_PLACES};
 
-/* A retired kiosk's place is empty. */
+/* Reads the record of one place that holds a backup copy. Returns whether that copy is recent and
+ * sealed to `lock`. A retired kiosk's record is read as empty. */
 bool backup_place_read(struct store *store, enum backup_place_slot slot, const char *lock,
                        instant now, struct backup_place *out)
 {
@@ -63,10 +64,11 @@ enum status backup_place_note_download(struct store *store, const struct backup_
 struct holding {
     struct backup_copy copy;
     struct backup_place place;
-    enum backup_place_slot slot; /* its own or a free one; PLACE_DOWNLOAD: there is neither */
+    /* the kiosk's own slot or a free one; PLACE_DOWNLOAD if there is neither */
+    enum backup_place_slot slot;
     bool is_holder, can_hold;
     int others_recent;
-    int64_t has; /* bytes of the present copy */
+    int64_t has; /* how many bytes of the current copy the kiosk has */
 };
 
 static bool read_holding(struct store *store, const char *kiosk, const json_t *report, instant now,

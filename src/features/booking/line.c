@@ -8,7 +8,8 @@
 #include "features/booking/free_turns.h"
 #include "features/booking/places.h"
 
-/* The waiting parties that fit. More than a verdict holds move up by a further op. */
+/* The waiting parties that get places. If more fit than one verdict can hold, a further op promotes
+ * the rest. */
 struct served {
     struct served_party {
         char ticket[TICKET_SIZE];
@@ -26,7 +27,8 @@ instant line_find_now(const struct application *a, bool is_there)
                : a->judged_at;
 }
 
-/* The places that are free to a party at home, if the ticket `leaving` gives up its own. */
+/* Reads the session's free places and time slots for a party that is not present. The places of the
+ * ticket `leaving` count as free. */
 static void gather_free(struct store *store, const char *session, const char *leaving, instant now,
                         struct booking_facts *facts, struct turns *turns)
 {
@@ -47,7 +49,8 @@ static void gather_free(struct store *store, const char *session, const char *le
     }
 }
 
-/* `asking` is the ticket that the op is about. It is passed over if it waits. */
+/* Lists the waiting parties that fit into the free places, in their order. `asking` is the op's own
+ * ticket, which is skipped; with `is_leaving`, its places count as free. */
 static void serve(struct store *store, const char *session, const char *asking, bool is_leaving,
                   instant now, struct served *out)
 {
@@ -104,7 +107,9 @@ void promote_waiting(struct application *a, const char *session)
     }
 }
 
-/* Places can come free just before the op, and the op that promotes into them follows it. */
+/* Updates `facts` and `turns` to the places left for this op once the waiting parties are served.
+ * Places may have come free just before the op, while the op that promotes those parties is still
+ * to follow. */
 void line_gather(struct application *a, const char *session, struct booking_facts *facts,
                  struct turns *turns)
 {

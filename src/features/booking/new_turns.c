@@ -4,15 +4,16 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/domain/turn.h"
 
-/* A booking that returns from being called off gets its turn with its places. */
+/* Returns whether the booking holds places both before and after the change. A cancelled booking
+ * that is restored does not count, because it gets its time slot together with its places. */
 static bool keeps_places(const struct promise *promise, const struct promise_fate *fate)
 {
     return !promise->is_off && !fate->is_off &&
            (promise->state == BOOKING_BOOKED || promise->state == BOOKING_CHECKED_IN);
 }
 
-/* A shorter session with the same capacity has more people to a turn. Nobody shares one while
- * another is empty. */
+/* Returns a time slot with as few people as possible, or TURN_NONE. A shortened session with the
+ * same capacity allows more people per slot, but nobody should share one while another is empty. */
 static int32_t find_least_crowded(struct turns turns, int32_t seats, instant late_s)
 {
     int32_t most = turns.at_once, turn_s = TURN_NONE;
@@ -22,7 +23,8 @@ static int32_t find_least_crowded(struct turns turns, int32_t seats, instant lat
     return turn_s;
 }
 
-/* The `n` promises are those of one session. */
+/* Assigns new time slots to the bookings that lack one or whose slot is past the session's end. All
+ * `n` promises belong to one session. */
 static void decide_session(const struct promise *all, const struct promise_fate *fates, size_t n,
                            const struct session_plan *plan, instant now, struct new_turn *out)
 {

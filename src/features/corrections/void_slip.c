@@ -40,7 +40,8 @@ static void decide(struct application *a)
                  void_slip_is_allowed(a->store, &signer, a->body.ticket))) {
         verdict_set_by_hub(a, REASON_NO_RIGHT);
     } else {
-        /* Release 0.8 dates a reprint by the clock. */
+        /* Release 0.8 dates a reprint by the clock, so the voiding is dated after both the present
+         * and the staff copy. */
         instant latest = slip_issue_date(&issue, COPY_STAFF);
         verdict_set_by_hub(a, REASON_NONE);
         a->verdict.until = (latest > a->judged_at ? latest : a->judged_at) + 1;
@@ -68,7 +69,8 @@ static void apply(struct application *a)
     }
 }
 
-/* Kiosk: it prints the new slip at once, perhaps before the ticket's row has come. */
+/* On a kiosk, marks the slip as voided as soon as the hub's verdict arrives. The kiosk prints the
+ * new slip at once, perhaps before the ticket's updated row has come. */
 static void follow_verdict(struct store *store, int64_t op, const struct verdict *verdict)
 {
     db_run(store->db,
@@ -82,8 +84,9 @@ const struct mechanism mechanism_void_slip = {.ops = ops, .follow = follow_verdi
 
 /* ---- the page ---- */
 
-/* The page is built again when its form is sent, and must then have the same new door password.
- * The password is therefore derived from the hub's secret key, and not drawn at random. */
+/* Adds a new door password to the op's body. The page is built again when its form is sent, and
+ * must then have the same new door password. The password is therefore derived from the hub's
+ * secret key, and not drawn at random. */
 static bool add_door_word(const struct ledger_call *call, const struct slip_issue *issue,
                           json_t *body)
 {
@@ -92,7 +95,8 @@ static bool add_door_word(const struct ledger_call *call, const struct slip_issu
     if (!code_cipher_make(call->keys->sign_secret, call->keys->sign_public, &cipher)) {
         return false;
     }
-    int64_t tweak = -slip_issue_date(issue, COPY_STAFF); /* No short code has a negative one. */
+    /* The tweak is negative, so that it differs from that of every short code. */
+    int64_t tweak = -slip_issue_date(issue, COPY_STAFF);
     door_word_make(code_cipher_encrypt(&cipher, tweak, number_short(issue->number)), word,
                    sizeof word);
     keys_wipe(&cipher, sizeof cipher);

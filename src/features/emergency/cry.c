@@ -45,7 +45,8 @@ bool cry_lacks_reader(struct store *store, const struct alarm *alarm, const stru
     return !has_reader;
 }
 
-/* The answer to an event's own question is on the list of its participants. */
+/* Returns the path of the page that shows the alarming text: the session's list of participants for
+ * a booking, and otherwise the request's page. */
 static const char *find_words_page(struct ledger_call *call, const char *ticket)
 {
     struct query *row = db_query(store_db(call->store),
@@ -98,7 +99,9 @@ void cry_show(struct ledger_call *call, const struct alarm *alarm)
                                                          words, LT(call, MSG_ALARM_YOURS))});
 }
 
-/* A kiosk without a network may have taken the request before she wrote. */
+/* Closes an alarm about a resident's text when staff take the alarm or its request. A taking at a
+ * kiosk closes only earlier alarms, because an offline kiosk may deliver it after the resident
+ * wrote. */
 static void end_by_taking(struct application *a)
 {
     struct alarm news = {.raised_at = 0};

@@ -10,7 +10,8 @@
 enum { LIST_COMMA = 0x3001, FULL_STOP = 0x3002, CIRCLED_ONE = 0x2460, CIRCLED_MOST = 20 };
 enum { TICK = 0x2713, HEAVY_TICK = 0x2714 };
 
-/* Returns the character at *at as its narrow sign, and moves on. Returns 0 at the end. */
+/* Returns the character at *at, with full-width signs converted to ASCII, and advances *at. Returns
+ * 0 at the end. */
 static uint32_t take(const char **at)
 {
     size_t bytes = 0;
@@ -41,7 +42,8 @@ const char *errand_cell_fold(const char *text, struct arena *arena)
 {
     char *folded = arena_strdup(arena, text), *to = folded;
     for (uint32_t point; (point = take(&text)) != 0;) {
-        point = point == HEAVY_TICK ? TICK : point; /* No font has it, so no message may. */
+        /* The word lists use the plain tick, because no font has the heavy one. */
+        point = point == HEAVY_TICK ? TICK : point;
         if (point > ' ') {
             to += utf8_put(point >= 'A' && point <= 'Z' ? point - 'A' + 'a' : point, to);
         }
@@ -80,7 +82,8 @@ const char *errand_cell_append(const char *text, const char *line, struct arena 
 
 /* ---- papers ---- */
 
-/* Returns the end of the number `wanted` with its dot or brackets if the text begins with that. */
+/* If the text begins with the list number `wanted`, as in "2.", "(2)" or a circled digit, returns
+ * the text after it. Otherwise returns NULL. */
 static const char *skip_number(const char *at, uint32_t wanted)
 {
     uint32_t point = take(&at), number = 0;
@@ -96,8 +99,9 @@ static const char *skip_number(const char *at, uint32_t wanted)
     return number == wanted && is_closed ? at : NULL;
 }
 
-/* Finds that number, written as `style` begins. In "2.1寸" it counts only after a break, because
- * inside a sentence it may be a decimal. */
+/* Returns where the list number `wanted` occurs, or NULL. `style` is the first character of the
+ * list's first number. A number followed by a digit, as in "2.1寸", counts only after a break,
+ * because it may be a decimal. */
 static const char *find_number(const char *text, uint32_t wanted, uint32_t style)
 {
     uint32_t before = '\n';
@@ -154,8 +158,9 @@ static const char *split_at_signs(const char *text, bool at_commas, struct arena
     return add_paper(papers, from, from + strlen(from), arena);
 }
 
-/* Commas divide papers only in a plain list, in which each of them follows a paper. They do not in
- * "the cards, or a passport", nor in "the applicant's, the spouse's card". */
+/* Splits an unnumbered list of papers (documents to bring) into lines. Commas split it only if each
+ * follows the name of a paper, and so not in "the cards, or a passport" or "the applicant's, the
+ * spouse's card". */
 static const char *split_unnumbered(const char *text, struct arena *arena)
 {
     const char *papers = split_at_signs(text, true, arena);
@@ -184,7 +189,8 @@ const char *errand_cell_split_papers(const char *text, struct arena *arena)
         papers = add_paper(papers, from, next, arena);
         from = skip_number(next, number);
     }
-    /* If a number was skipped, the rest keeps its numbers, and so the first paper must too. */
+    /* If a text of several lines has no number 2, it is returned unchanged, with all its
+     * numbers. */
     return papers[0] == '\0' && strchr(from, '\n') != NULL
                ? text
                : add_paper(papers, from, from + strlen(from), arena);

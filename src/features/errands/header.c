@@ -98,8 +98,8 @@ static int count_roles(const struct sheet *sheet, size_t row, struct arena *aren
     return n;
 }
 
-/* A second row divides some headings of the first. Its other cells are merged with them, or blank.
- */
+/* Returns whether `row` is a second header row, which subdivides some headings of the row `first`.
+ * Its other cells are merged with the headings above, or blank. */
 static bool is_second_row(const struct sheet *sheet, size_t first, size_t row, struct arena *arena)
 {
     bool has_own = false;
@@ -123,14 +123,17 @@ static const char *read_unit(const char *heading, struct arena *arena)
     const char *open = strchr(errand_cell_fold(heading, arena), '(');
     const char *unit = open != NULL ? arena_strndup(arena, open + 1, strcspn(open + 1, ")")) : "";
     const char *counted =
-        text_get(LANG_ZH, MSG_ERRAND_LIST_WORKING_DAYS); /* It has a measure word. */
+        /* A unit that means working days is replaced by the wording that can follow a number in
+         * Chinese. */
+        text_get(LANG_ZH, MSG_ERRAND_LIST_WORKING_DAYS);
     return !word_list_has(MSG_ERRAND_WORDS_UNITS, unit)         ? ""
            : word_list_has(MSG_ERRAND_WORDS_WORKING_DAYS, unit) ? counted
                                                                 : unit;
 }
 
-/* A general heading, such as 名称 or 电话, takes its meaning from the one above it and from the
- * words in its brackets. A line such as "Updated: 20 November" is no heading. */
+/* Returns a column's role, heading and unit, given its cells in the upper and lower header rows. A
+ * general heading, such as 名称 or 电话, takes its meaning from the one above it and from the words
+ * in its brackets. A line such as "Updated: 20 November" is no heading. */
 static struct errand_column read_column(const char *upper, const char *lower, bool has_name,
                                         struct arena *arena)
 {
@@ -150,7 +153,9 @@ static struct errand_column read_column(const char *upper, const char *lower, bo
         heading = is_of_other ? group : heading;
     } else if ((role == ERRAND_PHONE || role == ERRAND_WHERE || role == ERRAND_WHEN) &&
                word_list_find(MSG_ERRAND_WORDS_UNUSED, both) != NULL) {
-        role = COLUMN_UNKNOWN; /* It may be the number for complaints. */
+        /* The column may hold, for example, the phone number for complaints, so the user is
+         * asked. */
+        role = COLUMN_UNKNOWN;
         heading = both;
     }
     return (struct errand_column){role, heading, unit};
@@ -194,7 +199,8 @@ bool errand_header_find(const struct errand_list *list, struct errand_header *he
     }
     read_columns(header, best, list->arena);
     size_t name = errand_header_find_column(header, ERRAND_NAME), labels = 0;
-    /* A card for each errand has its labels below one another. */
+    /* Headings down the name column show that the sheet is laid out as one card per errand, and not
+     * as a table. */
     for (size_t row = header->first_row; row < sheet->rows && row < HEADER_ROWS_MAX; row++) {
         int role = errand_header_read_role(sheet_cell(sheet, row, name).text, list->arena);
         labels += role != COLUMN_UNKNOWN && role != ERRAND_NAME;
@@ -237,7 +243,8 @@ bool errand_header_meet_other(struct errand_list *list, const struct errand_head
     return true;
 }
 
-/* A list that is printed in two halves has its headings twice. */
+/* Ignores, with a remark, the columns of a second table to the right of the first. It is recognised
+ * by a repeated name heading. */
 static void drop_table_beside(struct errand_list *list, struct errand_header *header)
 {
     size_t name = errand_header_find_column(header, ERRAND_NAME), end = header->sheet->columns;
@@ -353,7 +360,8 @@ void errand_header_settle(struct errand_list *list, struct errand_header *header
     const char *names[SPREADSHEET_COLUMNS_MAX] = {NULL}, *unused[SPREADSHEET_COLUMNS_MAX];
     drop_table_beside(list, header);
     size_t n = 0, unused_len = 0, bring = errand_header_find_column(header, ERRAND_BRING);
-    /* Copies beside a column of papers show that each row has one paper. */
+    /* If there are columns for a paper's form, copies or necessity, each row names a single
+     * paper. */
     if (bring < header->sheet->columns &&
         errand_header_find_column(header, COLUMN_PAPER) == header->sheet->columns) {
         for (int role = COLUMN_PAPER_FORM; role <= COLUMN_PAPER_NEED; role++) {

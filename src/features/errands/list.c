@@ -10,7 +10,8 @@
 #include "features/errands/header.h"
 
 #define DIGITS "0123456789"
-/* What an errand says is in Chinese, whatever language the reader of the preview has. */
+/* Formats a text for an errand. Errands are stored in Chinese, whatever the language of the
+ * preview. */
 #define WRITE(reading, ...) text_fmt((reading)->list->arena, LANG_ZH, __VA_ARGS__)
 
 enum { SECTION_MOST = 16, SHORT_SUBNAME_MOST = 4 };
@@ -25,19 +26,23 @@ struct sheet_reading {
     struct errand_list *list;
     const struct errand_header *header;
     size_t row;
-    const char *topic; /* of the sheet or of the section, or NULL */
-    const char *hours; /* from a note above or below the table, or NULL */
+    const char *topic; /* The topic from the sheet's name or the section's title, or NULL. */
+    const char *hours; /* The opening hours from a note above or below the table, or NULL. */
     /* Each column's text in this row, and in the last errand's. */
     const char *cells[SPREADSHEET_COLUMNS_MAX], *above[SPREADSHEET_COLUMNS_MAX];
-    int fills_blanks;  /* the answer to that question; -1 until it is asked */
+    /* 1 if a blank cell repeats the cell above it, 0 if not, and -1 until the user has been
+     * asked. */
+    int fills_blanks;
     const char *fault; /* why the errand that is being read cannot be loaded, or NULL */
-    const char *doubt; /* … why it needs a question */
+    const char *doubt; /* The reason to ask the user before loading that errand, or NULL. */
     bool is_alone;     /* This row has a single text. */
-    bool is_bare;      /* So has the errand that is being read. */
+    bool is_bare;      /* The errand that is being read consists of one row with a single text. */
     struct errand_row errand;
-    struct applicant_group *groups; /* of that errand, before the one that its fields are about */
+    /* The errand's finished groups of applicants. The current group's facts are in
+     * `errand.fields`. */
+    struct applicant_group *groups;
     size_t errand_row;
-    json_t *names; /* the place in the list of the last errand with each name */
+    json_t *names; /* Maps each name to the index in the list of the last errand with that name. */
 };
 
 static const char *say_row(const struct sheet_reading *reading)
@@ -61,7 +66,8 @@ static bool says(const struct sheet_reading *reading, enum msg words, const char
 
 /* ---- rows that are no errands ---- */
 
-/* The hours end where the sentence does. */
+/* Stores the opening hours that a note mentions in `reading->hours`. They run from a word for
+ * "hours" to the end of the sentence, and must contain a digit. */
 static void note_hours(struct sheet_reading *reading, const char *text)
 {
     const char *from = word_list_find(MSG_ERRAND_WORDS_HOURS, text);
@@ -134,7 +140,8 @@ static void find_fault(struct sheet_reading *reading, enum msg fault, size_t at)
     }
 }
 
-/* Copies the row's texts into `cells`. A ditto becomes the text above it, and a dash nothing. */
+/* Copies the row's texts into `cells`. A ditto mark is replaced by the text above it, and a mark
+ * for "not stated", such as a dash, by "". */
 static void read_cells(struct sheet_reading *reading)
 {
     for (size_t at = 0; at < reading->header->sheet->columns; at++) {
@@ -145,7 +152,8 @@ static void read_cells(struct sheet_reading *reading)
     }
 }
 
-/* A spreadsheet spoils what it takes for a number, a date or a formula. */
+/* Returns the cell's text, and records a fault or a doubt if the text looks damaged. Spreadsheet
+ * programs alter texts that they mistake for numbers, dates or formulas. */
 static const char *check_cell(struct sheet_reading *reading, size_t at)
 {
     enum { LANDLINE_WITHOUT_ZERO = 10 };
@@ -195,7 +203,7 @@ static const char *word_paper(struct sheet_reading *reading, const char *paper)
         details[0] != '\0' ? WRITE(reading, MSG_ERRAND_LIST_WITH, paper, details) : paper, arena);
 }
 
-/* Returns what a cell that is not blank adds to its field. */
+/* Returns the text that a non-blank cell adds to the errand's field. */
 static const char *word_cell(struct sheet_reading *reading, size_t at, const char *text)
 {
     const struct errand_column *column = &reading->header->columns[at];
@@ -228,7 +236,8 @@ static const char *word_cell(struct sheet_reading *reading, size_t at, const cha
                : text;
 }
 
-/* Merged cells are blank in a CSV file, and some people leave out what repeats. */
+/* Returns whether this blank cell repeats the cell above it, asking the user once for each sheet.
+ * Merged cells are blank in a CSV file, and some people leave out what repeats. */
 static bool fills_blank(struct sheet_reading *reading, size_t at)
 {
     const struct errand_header *header = reading->header;
@@ -249,7 +258,8 @@ static bool fills_blank(struct sheet_reading *reading, size_t at)
     return reading->fills_blanks;
 }
 
-/* "No papers" goes if another cell of the errand names one. */
+/* Appends a line to a field's text. The phrase "no papers needed" is dropped if another cell of the
+ * errand names a paper. */
 static const char *add_line(const char *text, const char *line, struct arena *arena)
 {
     const char *none = text_get(LANG_ZH, MSG_ERRAND_LIST_NO_PAPERS);
@@ -260,7 +270,8 @@ static const char *add_line(const char *text, const char *line, struct arena *ar
     return errand_cell_append(text, line, arena);
 }
 
-/* The office and the levels follow the place, and the steps follow the note. */
+/* Adds the row's cells to the errand's fields. Columns are taken in the order of their roles, so
+ * that the office and the levels are appended after the place, and the steps after the note. */
 static void add_cells(struct sheet_reading *reading, bool is_first_row)
 {
     const struct errand_header *header = reading->header;
@@ -319,8 +330,9 @@ static const char *join_lines(const struct sheet_reading *reading, const char *l
                                join_lines(reading, end + 1));
 }
 
-/* A fact in which the groups differ gets a line for each, so that nobody brings another's papers.
- * Every row of the errand has given the fact a text, or else none has. */
+/* Returns one fact's text for all groups of applicants. If the groups differ, each gets a labelled
+ * line, so that nobody brings another group's papers. The fact is NULL either in all groups or in
+ * none. */
 static const char *join_groups(const struct sheet_reading *reading, enum errand_fact fact)
 {
     const char *shared = reading->groups->facts[fact], *lines = NULL;
@@ -372,7 +384,8 @@ static const char *read_name(struct sheet_reading *reading)
                       : WRITE(reading, MSG_ERRAND_LIST_LABELLED, first, sub);
 }
 
-/* A further row of an errand has more papers, and otherwise nothing new. */
+/* Returns whether this row continues the previous errand: its name cell is merged with the one
+ * above, or it adds only papers and notes. */
 static bool continues(const struct sheet_reading *reading, const char *name)
 {
     const struct errand_header *header = reading->header;
@@ -523,7 +536,8 @@ static void read_rows(struct sheet_reading *reading)
         const char *topic = reading->topic;
         if (!take_aside(reading)) {
             read_row(reading);
-        } else if (reading->topic != topic) { /* The errand above a title keeps the former topic. */
+            /* The errand above a section's title is finished with the previous section's topic. */
+        } else if (reading->topic != topic) {
             const char *next = reading->topic;
             reading->topic = topic;
             end_errand(reading);

@@ -19,13 +19,14 @@ struct planning {
     const json_t *content;
     const char *station;
     day_number today;
-    json_t *errands;          /* all pages with a card, in their order */
-    json_t *claimed;          /* has the id of each errand that a row updates or makes */
+    json_t *errands; /* all pages with a card, in their order */
+    /* has as a key the id of each errand that a row has been matched with */
+    json_t *claimed;
     const json_t **stored;    /* for each row: the errand that it updates, or NULL */
-    const char **short_names; /* of the rows */
-    const char **identities;  /* likewise, from errands_identify */
+    const char **short_names; /* for each row: its name as errands_shorten_name returns it */
+    const char **identities;  /* for each row: its name as errands_identify returns it */
     json_t *replaced;         /* for each row: an array of the errands that it replaces */
-    json_int_t order;         /* of the last page */
+    json_int_t order;         /* the highest `order` of any page so far */
     struct errand_plan plan;
 };
 
@@ -49,7 +50,8 @@ const char *errand_plan_get_field(const json_t *page, int field)
     return json_text(json_object_get(find_holder(page, field), name_key(field)), LANG_ZH);
 }
 
-/* English that belonged to another Chinese text goes with it. */
+/* Sets a field's Chinese text, or removes the field if the text is "". A changed text loses its
+ * English translation, which would be outdated. */
 static void set_field(json_t *page, int field, const char *text)
 {
     if (text[0] == '\0') {
@@ -64,7 +66,8 @@ static const char *make_digest(const char *text, struct arena *arena)
     return arena_printf(arena, "%08x", (unsigned)(hash_word(hash_text(HASH_BEGIN, text), 0) >> 32));
 }
 
-/* Returns NULL for an errand that no list has made. */
+/* Returns the hash that this field had at the last import, or NULL if the errand was never
+ * imported. */
 static const char *get_digest(const json_t *page, int field, struct arena *arena)
 {
     const char *all = json_word(json_object_get(page, "card"), "loaded");
@@ -89,7 +92,7 @@ static bool is_free(const struct planning *planning, const json_t *page)
     return json_object_get(planning->claimed, json_word(page, "id")) == NULL;
 }
 
-/* ---- which errand a row is ---- */
+/* ---- matching rows with stored errands ---- */
 
 static void make_id(const struct planning *planning, const struct errand_row *row, int attempt,
                     char id[CONTENT_NAME_MAX + 1])
@@ -100,7 +103,7 @@ static void make_id(const struct planning *planning, const struct errand_row *ro
                  id);
 }
 
-/* From the surest sign to the weakest. */
+/* The ways to match a row with a stored errand, from the most reliable to the least. */
 enum match { BY_EXPORTED_ID, BY_MADE_ID, BY_LOADED_NAME, BY_NAME, BY_IDENTITY, MATCHES };
 
 static const char *make_page_key(const json_t *page, enum match match, struct arena *arena)
@@ -138,7 +141,7 @@ static void match_rows(struct planning *planning, enum match match)
     json_decref(by_key);
 }
 
-/* ---- unconfirmed errands that rows stand for ---- */
+/* ---- unconfirmed errands that rows replace ---- */
 
 static bool is_similar(const char *row, const char *name, const char *words)
 {
@@ -153,7 +156,8 @@ static bool is_similar(const char *row, const char *name, const char *words)
            (strlen(name) >= LEAST_BYTES && strstr(row, name) != NULL);
 }
 
-/* Returns the row that stands for the errand, or the number of rows. */
+/* Returns the index of the row that replaces the errand `page`, or the number of rows if none does.
+ * The user is asked about rows whose names are only similar. */
 static size_t find_replacing_row(struct planning *planning, const json_t *page, const char *name)
 {
     struct errand_list *list = planning->list;
@@ -192,7 +196,8 @@ static size_t find_replacing_row(struct planning *planning, const json_t *page, 
     return rows[chosen];
 }
 
-/* Several stations may each have a copy of a shipped errand, and one answer counts for them all. */
+/* Fills `planning->replaced` with the existing errands that each row replaces. Several stations may
+ * have a copy of the same built-in errand, so the user is asked only once for each name. */
 static void find_replaced(struct planning *planning)
 {
     json_t *hidden = json_object(), *answered = json_object();
@@ -253,7 +258,7 @@ static void take_over_words(struct planning *planning, json_t *page, const json_
         json_object_set(json_object_get(page, "card"), "topic",
                         json_object_get(json_object_get(old, "card"), "topic"));
     }
-    /* What counts for all stations cannot name the subjects of one. */
+    /* An errand that all stations share must not refer to the subjects of a single station. */
     if (planning->station[0] != '\0' || json_word(old, "station")[0] == '\0') {
         json_object_set(page, "subjects", json_object_get(old, "subjects"));
     }
@@ -321,10 +326,13 @@ static const char *merge_field(struct planning *planning, size_t i, json_t *page
                *label = errand_list_label_field(field, list->lang);
     const char *now = errand_plan_get_field(planning->stored[i], field);
     const char *base = get_digest(planning->stored[i], field, list->arena);
-    if (base == NULL) { /* An errand that staff have written loses nothing to a blank cell. */
+    /* The errand was written by staff and never imported. A filled cell replaces its text, but a
+     * blank cell must not erase it. */
+    if (base == NULL) {
         base = make_digest(listed != NULL && listed[0] != '\0' ? now : "", list->arena);
     }
-    /* An exported list holds the edits of staff, which stay theirs. */
+    /* Keep the old digest if the list lacks this column, or if an exported row repeats the stored
+     * text. An edit by staff is then still recognised as an edit at the next import. */
     if (listed == NULL || (str_equal(listed, now) && list->rows[i].id[0] != '\0')) {
         return base;
     }
@@ -350,7 +358,8 @@ static const char *merge_field(struct planning *planning, size_t i, json_t *page
     return digest;
 }
 
-/* A station's export also has the errands that all stations share. */
+/* Returns the shared errand that this row repeats unchanged, or NULL. A station's export includes
+ * the errands that all stations share, and importing it must not duplicate them. */
 static const json_t *find_shared_twin(const struct planning *planning, const struct errand_row *row)
 {
     const json_t *page = copy_object(planning->content, "page", row->id);
@@ -400,8 +409,8 @@ static const char *say_names(const struct errand_list *list, const char *const *
                : some;
 }
 
-/* Each department may send a list of its own, so an errand that this one lacks may still be right.
- */
+/* Asks whether to remove the errands of earlier imports that this list lacks. They are kept by
+ * default, because each department may send a list of its own. */
 static void plan_missing(struct planning *planning)
 {
     struct errand_list *list = planning->list;

@@ -1,4 +1,4 @@
-/* The checks of what a restore would need. */
+/* The health checks of backups and of everything else that a restore needs. */
 
 #include "core/fleet/name.h"
 #include "core/fleet/safekeeping.h"
@@ -43,7 +43,8 @@ static void check_backup(struct health *health)
     if (at == 0) {
         finding.trouble = "none";
         finding.says = health_say(MSG_DOCTOR_BACKUP_NONE);
-        finding.patience_s = BACKUP_LATE_S; /* A new hub has not had its first night. */
+        /* A new hub gets time to make its first nightly backup. */
+        finding.patience_s = BACKUP_LATE_S;
     } else if (at - health->now >= BACKUP_LATE_S) {
         finding.trouble = "old";
         finding.says = HEALTH_FILL(health, MSG_DOCTOR_BACKUP_AHEAD, time);
@@ -82,7 +83,8 @@ static struct health_finding judge_places(struct health *health, const char *loc
         }
         return good;
     }
-    if (!store_meta_is_absent(health->store, "kiosk")) { /* It has no staff web page. */
+    /* A hub inside a kiosk has no staff web page to link to. */
+    if (!store_meta_is_absent(health->store, "kiosk")) {
         return (struct health_finding){HEALTH_OFFSITE, HEALTH_WARNING, "none",
                                        health_say(MSG_DOCTOR_OFFSITE_NONE),
                                        .remedy = health_say(MSG_DOCTOR_OFFSITE_NONE_DO)};
@@ -108,7 +110,8 @@ static void check_offsite(struct health *health, const char *lock, const struct 
                                      .audience = HEALTH_MANAGERS, .kiosk_word = "hub_offsite"};
     switch (last.state) {
     case OFFSITE_UNUSED:
-        /* A place is in use, and the journal's finding says that it needs a backup. */
+        /* An off-site location is configured, and the journal's check already reports its
+         * failure. */
         if (journal_copy_read(health->store, health->now).state == OFFSITE_FAILED) {
             return;
         }

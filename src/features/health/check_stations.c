@@ -109,10 +109,12 @@ static const char *name_station(const struct health *health, const char *id, enu
     return station != NULL ? text_in(station->name, lang) : id;
 }
 
-/* The ladder is calling people already, so this sends no message. */
+/* Reports each station with an alarm that nobody has taken for UNTAKEN_S. The finding sends no
+ * message, because the alarm's escalation is already calling people. */
 static void check_alarms(struct health *health)
 {
-    (void)store_catalogue(health->store); /* It is read before the query begins. */
+    /* Load the catalogue now, so that it is not loaded while the query runs. */
+    (void)store_catalogue(health->store);
     struct query *query = db_query(health->store->db,
                                    "SELECT station, min(raised_at) FROM alarm WHERE closed_at = 0"
                                    " AND taken_at = 0 AND raised_at <= ?1 AND ?2 IN('', station)"
@@ -169,7 +171,8 @@ static bool is_closed(const struct health *health, const char *station)
     return on_duty_find_door(catalogue, station, health->now) == STATION_DOOR_SHUT;
 }
 
-/* A kiosk has a problem if it cannot serve visitors. Staff are sent its other troubles as news. */
+/* Adds a finding for one trouble of a kiosk. It is a problem if the kiosk cannot serve visitors,
+ * and otherwise a warning. */
 static void add_trouble(void *ctx, const char *word, const char *tickets)
 {
     const struct kiosk_check *check = ctx;

@@ -64,7 +64,8 @@ static void judge(struct application *a)
     verdict_set_by_hub(a, may ? REASON_NONE : REASON_NO_RIGHT);
 }
 
-/* A rebuild must not end a later doubt, so only a live op has an effect. */
+/* Does nothing, because replaying the op in a rebuild must not clear a later doubt about the clock.
+ * after_live_apply handles the live op. */
 static void derive_nothing(struct application *a)
 {
     (void)a;
@@ -78,7 +79,7 @@ static void after_live_apply(struct application *a)
     }
 }
 
-/* The reminder is its only way in. */
+/* Adds nothing to the menu, because only the reminder links to this page. */
 static void offer_nothing(struct ledger_call *call)
 {
     (void)call;

@@ -11,7 +11,8 @@
 #include "core/store/ops/submit.h"
 #include "features/kiosk_use/use.h"
 
-/* These many fit into an op's body and into its envelope. The rarest items are left out. */
+/* The most counts that fit into an op's body, and the most searches that fit into its envelope. The
+ * rarest counts are left out. */
 enum { COUNTS_MAX = 250, SEALED_MAX = 300 };
 
 static void add(struct store *store, day_number day, const char *what, const char *item, int64_t n)
@@ -54,7 +55,8 @@ static void add_entry(struct store *store, const struct use_entry *entry)
     }
 }
 
-/* Takes over `body` and `sealed`. Searches that are past their time are not sent. */
+/* Submits a day's report as an op, and takes ownership of `body` and `sealed`. Searches older than
+ * their retention period are not sent. */
 static enum status submit(struct store *store, json_t *body, json_t *sealed, int32_t age_days)
 {
     struct apply_context context = {.arrived_at = store->env->wall(store->env->ctx)};
@@ -85,8 +87,8 @@ static enum status submit(struct store *store, json_t *body, json_t *sealed, int
     return status;
 }
 
-/* The order of the rows tells nothing about the order of the visits. What was counted while the
- * clock was lost is reported as today's. */
+/* Submits a day's totals and deletes its rows. They are sorted, so that they do not reveal the
+ * order of the visits. Counts from a time without a valid clock (day 0) are reported as today's. */
 static enum status close_day(struct store *store, day_number day, day_number today)
 {
     json_t *counts = json_array(), *sealed = json_array();
@@ -114,7 +116,8 @@ static enum status close_day(struct store *store, day_number day, day_number tod
                   sealed, today - day);
 }
 
-/* Returns -1 if no day is over. */
+/* Returns the earliest unreported day other than today, or -1 if there is none or today is
+ * unknown. */
 static day_number find_over(struct store *store, day_number today)
 {
     return today == 0 ? -1

@@ -10,8 +10,9 @@
 #include "core/store/internal.h"
 #include "core/store/measure_sql.h"
 
-/* A kiosk that has not been heard of may have been used meanwhile, so the days count only up to its
- * last news. Its vitals know of no touch before its start, and then its totals alone decide. */
+/* Returns the day of the kiosk's last use, and for how many days it has been unused. Days count
+ * only up to the kiosk's last report, as it may have been used since. If its vitals have no touch,
+ * as after a restart, only its daily totals are used. */
 struct use_last use_find_last(struct store *store, const char *kiosk)
 {
     struct use_last last = {0};
@@ -114,7 +115,8 @@ static struct text name_tile(const struct reading *reading, const char *id)
     return (struct text){"", ""};
 }
 
-/* Returns an empty text for a thing that is gone, or that has become discreet. */
+/* Returns the name of a tile, errand, request form or event. The name is empty if the object no
+ * longer exists or has become confidential. */
 static struct text name_thing(const struct reading *reading, enum use_what what, const char *id)
 {
     const struct catalogue *catalogue = reading->catalogue;
@@ -172,13 +174,15 @@ static void read_things(const struct reading *reading)
     qsort(out->forms, out->forms_n, sizeof *out->forms, by_unsent);
 }
 
-/* The enum use_way of the op `o`. What another system files through the API has none. */
+/* SQL for the enum use_way of the op `o`: 0 at a kiosk, 1 by phone, 2 at the desk. Ops from the API
+ * get 3, which is not counted. */
 #define WAY                                                                                        \
     "CASE WHEN (o.body ->> 'via') = 'phone' THEN 1 WHEN (o.body ->> 'via') = 'api' THEN 3"         \
     " WHEN o.helper <> '' OR o.kiosk = 'hub' THEN 2 ELSE 0 END"
 
-/* A booking of several dates counts once. One that was made at the hub has no kiosk, and belongs to
- * the station that its op names, or else to that of its event. */
+/* Counts the station's requests and bookings by the way in which they were made. A booking of
+ * several dates counts once. One that was made at the hub has no kiosk, and belongs to the station
+ * that its op names, or else to that of its event. */
 static void read_ways(const struct reading *reading)
 {
     const struct use_question *question = reading->question;

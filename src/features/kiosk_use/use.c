@@ -8,7 +8,7 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/store/internal.h"
 
-/* No kiosk counts more of anything in one day, and the sums cannot overflow. */
+/* The cap on each daily count. No real kiosk exceeds it, and it keeps the sums from overflowing. */
 enum { COUNT_MAX = DAY_S };
 
 const char *use_name_what(enum use_what what)
@@ -56,7 +56,8 @@ static void add_count(struct application *a, day_number day, enum use_what what,
            n < COUNT_MAX ? n : (int64_t)COUNT_MAX);
 }
 
-/* The report view shows an item as it is, so it may hold nothing but an id. */
+/* Returns whether `item` is valid for this count: empty for a total, and otherwise an id. Reports
+ * show items unchanged, so free text must not get in. */
 static bool is_item_of(enum use_what what, const char *item)
 {
     size_t len = strspn(item, "abcdefghijklmnopqrstuvwxyz0123456789-.");
@@ -76,10 +77,12 @@ static void add_counts(struct application *a, day_number day)
             }
         }
     }
-    add_count(a, day, USE_SECONDS, "", 0); /* It marks the day as reported. */
+    /* A row for the seconds, even of 0, marks the day as reported. */
+    add_count(a, day, USE_SECONDS, "", 0);
 }
 
-/* A day that a wrong clock has put into the future counts as the day of the op. */
+/* Stores a kiosk's daily report, unless it is a duplicate. A day that a wrong clock has put into
+ * the future counts as the day of the op. */
 static void apply(struct application *a)
 {
     int64_t told = row_int(a->body.json, "day");

@@ -13,7 +13,8 @@
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
 
-/* So many of the newest searches are opened for one page, which takes about a second. */
+/* At most this many of the newest searches are decrypted for one page, which takes about a
+ * second. */
 enum { OPENED_MAX = 10000 };
 
 struct use {
@@ -24,7 +25,8 @@ struct use {
     bool is_dismissal;
 };
 
-/* The words are cleaned again, so that the page does not depend on what a kiosk has done. */
+/* Appends a decrypted search to `uses`. The words are cleaned again, so that the page does not
+ * depend on what a kiosk has done. */
 static void add_use(struct buf *uses, struct use use, const json_t *opened, struct arena *arena)
 {
     char words[MISSED_WORDS_SIZE];

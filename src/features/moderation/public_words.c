@@ -11,7 +11,8 @@
 
 #define WORDS "zh"
 
-/* Returns NULL once they are erased. An op that has just arrived is not stored yet. */
+/* Returns the op's public words from its envelope, or NULL once they are erased. `arrived` is the
+ * envelope of an op that is not stored yet, or NULL. */
 static const char *read_words(struct store *store, int64_t op, const struct envelope *arrived,
                               struct arena *arena)
 {
@@ -76,14 +77,15 @@ static instant find_end(struct store *store, int64_t op, instant written_at)
     return is_needed ? 0 : written_at;
 }
 
-/* The words belong to no request, whose erasure would take them off the board. */
+/* Returns the op's own row as the record that owns the words. If a request owned them, erasing it
+ * would remove them from the public board. */
 static int64_t find_own_row(struct application *a)
 {
     return a->n;
 }
 
-/* The last step completes the wish and its claim in the turn after its own
- * (features/wall/course.c), and those events have its words too. */
+/* Erases the notes of the events in the turn after this op. A posting's last step completes its
+ * requests in that turn, and copies its words there (features/wall/course.c). */
 static void forget_completions(struct store *store, int64_t op, const json_t *body)
 {
     (void)body;
@@ -108,7 +110,8 @@ const struct typed_row public_words_rows[] = {
     {OP_CONCERN_WORDS, WORDS, .is_public = true, .record = find_own_row, .kept_until = find_end},
     {0}};
 
-/* The store looks at such texts daily, but a manager who erases something expects it to go now. */
+/* After an erasure, makes the public texts due for their retention check at once. The check is
+ * normally daily, but a manager expects erased words to go now. */
 void public_words_hear(struct application *a)
 {
     if (a->kind == OP_STRIKE || a->kind == OP_PERSON_ERASE) {

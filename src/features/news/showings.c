@@ -17,7 +17,8 @@
 /* The earliest news that showings_catch_up has yet to look at, or 0. */
 #define META_UNSORTED "news_unsorted"
 
-/* After this time the visitor has left without the hub's answer. */
+/* An op that reaches the hub more than this many seconds late was not answered while the visitor
+ * was at the kiosk. */
 enum { AT_ONCE_S = 5 };
 
 static bool is_late(const struct application *a)
@@ -26,10 +27,10 @@ static bool is_late(const struct application *a)
            (a->kind == OP_BOOK && a->context->recorded != NULL && !str_equal(a->body.pool, "hub"));
 }
 
-/* ---- the truth ---- */
+/* ---- keeping each ticket's current terms up to date ---- */
 
-/* She needs no word that a request is open again, nor that a visit is off once its time has come.
- */
+/* Marks as known the changes that the resident need not be told: those in `quiet`, a reopening, and
+ * the cancellation of a visit whose time has already come. */
 static void overlook(struct heard *heard, const struct ticket_terms *truth, unsigned quiet,
                      instant now)
 {
@@ -53,7 +54,9 @@ static void follow(struct application *a, const char *ticket, bool is_request)
                      : truth_read_booking(a->store, ticket, &truth))) {
         return;
     }
-    if (!is_recorded) { /* It was over before the hub began to keep this record. */
+    /* The ticket is older than these records, so the resident is assumed to know its current
+     * terms. */
+    if (!is_recorded) {
         heard_begin(a->store, ticket, &truth, &truth, now);
         return;
     }
@@ -66,7 +69,8 @@ static void follow(struct application *a, const char *ticket, bool is_request)
     }
 }
 
-/* A party that gets smaller moves up before its result is shown. */
+/* Returns whether the booking was changed at the time of this op. A waiting party that gets smaller
+ * can be promoted at once, and then sees the promotion in the result of its change. */
 static bool has_just_rebooked(struct application *a, const char *ticket)
 {
     return db_int(a->store->db, 0,
@@ -75,7 +79,8 @@ static bool has_just_rebooked(struct application *a, const char *ticket)
                   "si", ticket, a->judged_at) != 0;
 }
 
-/* Closing a posting's requests takes the turn after the op's (features/wall/course.c). */
+/* Updates the terms of each ticket that got an event from this op. The next turn is included,
+ * because the requests of a wall posting are closed in it (features/wall/course.c). */
 static void follow_events(struct application *a)
 {
     struct arena arena = {0};
@@ -97,7 +102,8 @@ static void follow_events(struct application *a)
 
 /* ---- new slips ---- */
 
-/* An offline kiosk shows no turn, and may have shown an old timetable. */
+/* Records the terms that the resident saw when booking, and the true ones. They can differ, because
+ * an offline kiosk assigns no time slot and may show an old timetable. */
 static void begin_booking(struct application *a)
 {
     struct ticket_terms truth = {.state = TERMS_GONE};
@@ -122,7 +128,9 @@ static void begin_booking(struct application *a)
     heard_begin(a->store, a->body.ticket, is_moot ? &truth : &read, &truth, now);
 }
 
-/* A restored hub hears of a change again much later, and may have changed the booking since. */
+/* Records that the resident saw the changed booking. If its start is the same and the op came late
+ * or the session is cancelled, only the true terms are updated: a restored hub may get the op again
+ * after later changes. */
 static void begin_rebooking(struct application *a)
 {
     struct heard was;
@@ -168,7 +176,8 @@ static void note_call(struct application *a, const char *ticket)
     heard_note_try(a->store, ticket, result, a->judged_at);
 }
 
-/* The call was also about her other tickets, as far as the member's list showed them. */
+/* Records the same call for the resident's other tickets that the member's list showed with this
+ * one. */
 static void note_rest_of_call(struct application *a)
 {
     const char *station = row_text(a->body.json, "to");
@@ -211,14 +220,16 @@ static void note_telling(struct application *a)
 
 /* ---- moves ---- */
 
-/* Returns the terms that the holder knows because she has made the move, or was on the phone. */
+/* Returns the terms that the ticket's holder knows, from having made this move or having been on
+ * the phone with staff. */
 static unsigned find_terms_shown(const struct application *a)
 {
     if (caller_is_satisfied(a) || str_equal(row_text(a->body.json, "via"), CALLER_VIA)) {
         return TERMS_ALL & ~(unsigned)(a->kind == OP_ADD_WORDS ? TERM_REPLIES : 0);
     }
     switch (a->kind) {
-    case OP_AGREE: /* A system or an outside party has not spoken to her. */
+    /* A visit entered by another system or an outside party was not agreed with the resident. */
+    case OP_AGREE:
         return a->context->member != NULL ? TERM_VISIT | TERM_PASSWORD | TERM_DUE : 0;
     case OP_FOLLOW_UP:
         return str_equal(a->body.note, "reached") ? TERM_DUE : 0;
@@ -235,9 +246,11 @@ static void note_move(struct application *a)
 {
     const char *ticket = a->body.ticket;
     unsigned shown = find_terms_shown(a);
-    if (a->kind == OP_CHECK_IN) { /* She has found the time and the place. */
+    /* A resident who checks in evidently knows the time and the place. */
+    if (a->kind == OP_CHECK_IN) {
         heard_record(a->store, ticket, TERMS_ALL & ~(unsigned)TERM_END, a->judged_at);
-    } else if (a->kind == OP_ACCEPT) { /* An offline kiosk may have shown old ones. */
+        /* An offline kiosk may have shown outdated terms, so a late op proves only the state. */
+    } else if (a->kind == OP_ACCEPT) {
         heard_record(a->store, ticket, is_late(a) ? TERM_STATE : TERMS_ALL, a->context->arrived_at);
     } else if (shown != 0) {
         heard_record(a->store, ticket, shown, a->context->arrived_at);
@@ -258,7 +271,9 @@ static void note_op(struct application *a)
         heard_begin(a->store, a->body.ticket, &filed, &filed, a->context->arrived_at);
     } else if (a->kind == OP_REBOOK) {
         begin_rebooking(a);
-    } else if (a->kind == OP_CHANGE && !has_events) { /* A first turn needs no event. */
+        /* Assigning a booking its first time slot creates no event, so the terms are updated here.
+         */
+    } else if (a->kind == OP_CHANGE && !has_events) {
         follow(a, row_text(a->body.json, "booking"), false);
     }
     if (has_events) {

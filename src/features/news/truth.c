@@ -9,7 +9,8 @@
 #include "core/store/records/query.h"
 #include "features/booking/change.h"
 
-/* An activity that gains or loses the words for its place has not gone anywhere. */
+/* Copies the session's location into `terms`, for a new booking or after a relocation. Merely
+ * adding or removing the location's text does not count as a move. */
 static void read_place(struct store *store, const char *session, bool is_relocated,
                        struct ticket_terms *terms)
 {
@@ -37,7 +38,8 @@ bool truth_read_booking(struct store *store, const char *ticket, struct ticket_t
                                  .seats = (int32_t)query_int(row, 6)};
     booked.turn_at =
         query_int(row, 5) >= 0 && !is_waiting ? booked.starts_at + query_int(row, 5) : 0;
-    /* Neither an absence nor a session that is off changes her state, time or place. */
+    /* A missed or cancelled session leaves the booking's recorded state, time and location
+     * unchanged. */
     if (terms->starts_at == 0 || (!is_off && status != BOOKING_STATUS_MISSED)) {
         read_place(store, booked.session,
                    str_equal(query_text(row, 7), EVENT_RELOCATED) ||
@@ -48,7 +50,8 @@ bool truth_read_booking(struct store *store, const char *ticket, struct ticket_t
                                                                  : TERMS_PLACE;
         terms->starts_at = booked.starts_at;
         terms->ends_at = booked.ends_at;
-        /* A party that has come needs no turn when its session gets turns. */
+        /* A party that has checked in keeps its time, even if the session is divided into time
+         * slots later. */
         bool has_come = status == BOOKING_STATUS_CHECKED_IN && terms->comes_at != 0;
         terms->comes_at =
             own_time_find(has_come ? NULL : store_catalogue_locked(store), booked).comes_at;
@@ -105,7 +108,8 @@ bool truth_read_request(struct store *store, const char *ticket, struct ticket_t
         terms->replies = (int32_t)query_int(row, 0);
         terms->passwords = (int32_t)query_int(row, 1);
         bool is_hers = view.status.role == REQUEST_ROLE_RESIDENT && !view.status.is_following;
-        bool can_look = query_int(row, 2) != 0; /* at her report of a hazard in the street */
+        /* The resident reported a hazard in the street, and can see the result there. */
+        bool can_look = query_int(row, 2) != 0;
         *quiet = (!is_hers || can_look ? TERM_STATE : 0U) |
                  (!is_hers || limit.is_open_ended ? TERM_DUE : 0U);
         query_end(row);

@@ -1,4 +1,4 @@
-/* Handing over chosen rows to one receiver. */
+/* Hands chosen items of work over to one receiver. */
 #include <jansson.h>
 
 #include "base/str.h"
@@ -10,12 +10,14 @@
 #include "features/requests/notes.h"
 #include "features/wardens/warden.h"
 
-/* The receiver of a warden's rows that are only taken back. No account has this id. */
+/* The id of a pseudo-receiver, chosen to take work from a warden without giving it to anybody. No
+ * account has this id. */
 #define NOBODY "no.body"
 
 struct hand_over {
     struct ledger_call *call;
-    const struct member *whose; /* NULL: see work_list */
+    /* whose work is handed over; NULL for the station's care files that lack a proper holder */
+    const struct member *whose;
     struct works works;
     struct member *receivers;
     size_t receivers_len;
@@ -45,7 +47,7 @@ static bool may_have(const struct ledger_call *call, const struct member *to,
     return !warden_has_left(call->store, to->id);
 }
 
-/* Keeps the accounts that could get at least one of the rows. */
+/* Fills `giving->receivers` with the active accounts that may take at least one of the items. */
 static void list_receivers(struct hand_over *giving)
 {
     struct ledger_call *call = giving->call;
@@ -238,7 +240,8 @@ static void show_rows(const struct hand_over *giving, const struct member *to)
     ledger_title(call,
                  is_nobody(to) ? name_receiver(call, to) : LF(call, MSG_POSTS_GIVE_TO, to->name),
                  LT(call, MSG_POSTS_GIVE_TOUCH));
-    if (works.all[0].kind == WORK_REQUEST) { /* They are listed first. */
+    /* Requests are listed first, so the first item tells whether there are any. */
+    if (works.all[0].kind == WORK_REQUEST) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_POSTS_GIVE_REQUESTS), NULL);
     }
     struct ledger_window window = ledger_window(call, works.n);

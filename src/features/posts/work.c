@@ -35,14 +35,15 @@ static const char *read_title(struct ledger_call *call, const char *ticket, cons
     return label;
 }
 
-/* The open requests of the member ?1, and those about which she owes a call. */
+/* SQL for the open requests of the member ?1, and those for which that member owes a call back. */
 #define HELD_REQUESTS                                                                              \
     "SELECT r.op FROM request r WHERE " REQUEST_IS_WITH(                                           \
         "?1") " UNION ALL SELECT r.op FROM request r"                                              \
               " WHERE " MATTER_AWAITS_CALL_BACK " AND " CALL_BACK_HOLDER " = ?1"
 
-/* A request names its earlier holder only if it came by a hand-over. Only a manager can take over
- * the call about a discreet request, and she has it on her list anyway. */
+/* Appends the holder's requests and owed calls. `former` is set only for a request that was handed
+ * over. Calls about confidential requests are skipped: only a manager may take them, and managers
+ * see them anyway. */
 static void add_requests(struct ledger_call *call, const char *holder, size_t most,
                          struct works *out)
 {
@@ -119,7 +120,8 @@ static bool is_listed(const struct ledger_call *call, const struct care_pairing 
                : str_equal(file->steward, whose->id);
 }
 
-/* The calls to her own residents go with their files. */
+/* Appends the day-off calls that the holder makes for colleagues' residents. Calls to the holder's
+ * own residents are handed over with their care files. */
 static void add_calls(struct ledger_call *call, const char *holder, size_t most, struct works *out)
 {
     struct care_file file;
@@ -184,7 +186,8 @@ struct works work_list(struct ledger_call *call, const struct member *whose)
     return works;
 }
 
-/* All notes of staff are of one kind, whose name does not tell them apart. */
+/* Labels a staff note with its first words, or with its author if those cannot be read. All notes
+ * are of one kind, whose name would not tell them apart. */
 static void entitle_note(struct ledger_call *call, struct work *work)
 {
     struct right_matter matter;
@@ -251,7 +254,8 @@ struct outline_part work_make_row(struct ledger_call *call, struct work *work)
         .is_personal = true};
 }
 
-/* Lets a stand-in find what to give back. */
+/* Adds a filter by former holder, and returns the matching work. A stand-in uses it to find the
+ * work to give back. */
 static struct works filter_by_former(struct ledger_call *call, struct works works)
 {
     struct ledger_option *options = arena_array(call->arena, works.n + 1, sizeof *options);

@@ -42,7 +42,8 @@ static void run_replacement(struct store *store, const struct due_row *due, inst
     buf_fini(&body);
 }
 
-/* A manager reads all passwords of her station, and other members those of their own requests. */
+/* Schedules a new door password for each open request whose password this member could read. A
+ * manager could read all of the station's, and other members those of their own requests. */
 static void replace_known(struct application *a, const struct member *member)
 {
     struct query *row = db_query(
@@ -60,7 +61,8 @@ static void replace_known(struct application *a, const struct member *member)
     }
 }
 
-/* An offline kiosk may deliver a visit after the account that agreed it was closed. */
+/* Schedules new door passwords when an account is closed, and when an offline kiosk later delivers
+ * a visit that a closed account agreed. */
 static void after_live_apply(struct application *a)
 {
     struct member member;
@@ -77,7 +79,8 @@ static void decide(struct application *a)
     verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
 }
 
-/* A past visit's password is replaced too, because the next visit would keep it. */
+/* Stores the new door password. It is replaced even after a past visit, because the next visit
+ * would reuse it, but only a coming visit gets an event. */
 static void apply(struct application *a)
 {
     db_run(a->store->db, "UPDATE request SET door_word = ?2 WHERE ticket = ?1 AND door_word <> ''",

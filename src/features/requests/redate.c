@@ -21,8 +21,9 @@
 
 enum { AHEAD_S = DAY_S, ROUND_MAX = 100 };
 
-/* The last op by the wrong clock is taken to be of now. That errs on the late side, so no request
- * is overdue too early. The timer's key is the shift. */
+/* Schedules the correction if any request is dated in the future. The shift, stored as the timer's
+ * key, assumes that the last op under the wrong clock happened just now. That errs on the late
+ * side, so no request is overdue too early. */
 static void plan(struct store *store, const char *kind, instant now)
 {
     char shift[CONTENT_ID_SIZE];
@@ -37,8 +38,8 @@ static void plan(struct store *store, const char *kind, instant now)
     }
 }
 
-/* The promised limit is counted anew, because other days are working days now. A time that staff
- * have set since only moves back. */
+/* Returns the request's corrected due time. The original limit is counted anew, because the working
+ * days differ. A due time that staff have set since is only moved back by `shift`. */
 static instant find_due(struct store *store, struct query *row, int64_t shift, instant now)
 {
     enum { TICKET, FILED_AT, DUE_AT, PROMISED_AT, STATION, KIND, URGENCY, FORMER };

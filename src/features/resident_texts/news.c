@@ -25,7 +25,8 @@
 #include "lib/messaging/variable.h"
 
 enum {
-    LATE_S = HOUR_S, /* Staff get this long to record what they have done. */
+    /* A request is reported as late only after this delay, in which staff can record their work. */
+    LATE_S = HOUR_S,
     VALUES_MAX = 4,
 };
 
@@ -60,7 +61,8 @@ const char *news_template_name(enum news_kind kind, enum messaging_way way)
 
 /* ---- wording ---- */
 
-/* The first characters and digits of a name. Without punctuation it cannot look like a link. */
+/* Returns the first letters, digits and Chinese characters of a name, for a text message. Without
+ * punctuation the name cannot look like a link. */
 static const char *shorten(struct arena *arena, const char *name)
 {
     size_t len = strlen(name), kept = 0, count = 0;
@@ -99,8 +101,9 @@ static const char *write_variables(struct arena *arena, enum news_kind kind,
     return kept;
 }
 
-/* The template takes as many of the three values as it has variables after "what". On entry
- * `news.names` has the terms that this text leaves out, although its template has them. */
+/* Adds a message to the gathered news, unless it is already useless. The template gets the ticket's
+ * subject, and as many of the three values as it has further variables. On entry, `news.names` has
+ * the terms that this message omits; they are subtracted from the template's terms. */
 static void add_news(struct gathering *g, const struct subject *subject, struct news news,
                      const char *first, const char *second, const char *third)
 {
@@ -135,7 +138,7 @@ static instant last_event_at(const struct gathering *g, const char *ticket, cons
                   "ss", ticket, kind);
 }
 
-/* The last time that something happened to a request. Turns order steps of the same second. */
+/* The latest event of one kind on a request. `turn` orders events of the same second. */
 struct step {
     int64_t turn; /* 0: never */
     instant at;
@@ -148,11 +151,14 @@ struct asked {
     const struct request_wording *wording;
     bool promises_arrival, has_kept_promise;
     struct heard heard;
-    instant due_at, from, until; /* The last two are of the visit that stands. */
+    /* `from` and `until` are the times of the currently agreed visit. */
+    instant due_at, from, until;
     struct step taken, agreed, delayed, passed, closed, on_wall;
 };
 
-/* Staff who pass a request on have taken it. After a route alone, nobody has seen it yet. */
+/* Returns whether this event means that somebody has taken the request: an outside party accepted
+ * it, or a staff member passed it on. Automatic forwarding does not count, as nobody has seen the
+ * request yet. */
 static bool begins_job(const struct gathering *g, const struct asked *r, const char *kind,
                        instant at)
 {
@@ -164,7 +170,8 @@ static bool begins_job(const struct gathering *g, const struct asked *r, const c
                 "si", r->subject.ticket, at) != 0);
 }
 
-/* When the lead of merged requests withdraws, her job ends and the others wait again. */
+/* Returns whether this event leaves the request without a handler. That is so after a transfer, and
+ * when the leading request of a merged group is withdrawn and its job ends. */
 static bool loses_handler(const struct gathering *g, const char *kind, int64_t turn)
 {
     return str_equal(kind, "transfer") ||
@@ -190,7 +197,9 @@ static void read_steps(const struct gathering *g, struct asked *r)
         } else if (str_equal(kind, "delay")) {
             r->delayed = step;
         } else if (loses_handler(g, kind, step.turn) && r->taken.turn > r->passed.turn) {
-            r->passed = step; /* Passing on what nobody has changes nothing for the resident. */
+            /* A transfer of an untaken request is ignored, as it changes nothing for the
+             * resident. */
+            r->passed = step;
         } else if (str_equal(kind, "done") || str_equal(kind, "refuse")) {
             r->closed = step;
         } else if (str_equal(kind, EVENT_POSTED) || op_kind_parse(kind) == OP_POSTING_STEP) {
@@ -199,7 +208,8 @@ static void read_steps(const struct gathering *g, struct asked *r)
     }
 }
 
-/* The event of the last message of this kind that may have reached the resident; 0: none has. */
+/* Returns the time of the event in the last message of this kind that may have reached the
+ * resident, or 0 if there is none. */
 static instant last_told_at(const struct gathering *g, const struct asked *r, const char *event)
 {
     return db_int(g->store->db, 0,
@@ -218,7 +228,8 @@ static struct news news_of(const struct gathering *g, const struct asked *r, enu
                          .useful_until = INT64_MAX};
 }
 
-/* Whether the last that the resident heard before this passing was that somebody has it. */
+/* Returns whether the resident's last message before the latest transfer said that somebody had
+ * taken the request. */
 static bool believes_it_is_taken(const struct gathering *g, const struct asked *r)
 {
     instant taken_at = last_told_at(g, r, "taken"), agreed_at = last_told_at(g, r, "agreed");
@@ -227,7 +238,8 @@ static bool believes_it_is_taken(const struct gathering *g, const struct asked *
     return held_at != 0 && (passed_at <= held_at || passed_at == r->passed.at);
 }
 
-/* A colleague who takes it over is news only to a resident who has heard that nobody had it. */
+/* Returns the message about the agreed visit. After a transfer, the message is sent anew only if
+ * the resident was told of that transfer. */
 static struct news news_of_visit(const struct gathering *g, const struct asked *r)
 {
     bool is_renewed = last_told_at(g, r, "passed") >= r->agreed.at &&
@@ -239,7 +251,8 @@ static struct news news_of_visit(const struct gathering *g, const struct asked *
     return news;
 }
 
-/* The text that a visit is off also stands for the passing or the delay that has caused it. */
+/* Returns the message for an open request; its `happened_at` is 0 if there is none. A message that
+ * a visit is cancelled replaces the one about the transfer or delay that caused it. */
 static struct news news_of_open(const struct gathering *g, const struct asked *r)
 {
     const struct ticket_terms *known = &r->heard.known;
@@ -270,12 +283,13 @@ static struct news news_of_open(const struct gathering *g, const struct asked *r
     return news;
 }
 
-/* An agreed visit is late if work has not begun by its end, and anything else at its due time. */
+/* Adds the message that a request is late. An agreed visit is late if work has not begun by its
+ * end, and anything else at its due time. */
 static void gather_lateness(struct gathering *g, const struct asked *r)
 {
     bool has_come = r->has_kept_promise || (r->promises_arrival && r->limit.came_at != 0);
     instant at = r->from != 0 && r->status.state == REQUEST_TAKEN ? r->until : r->due_at;
-    /* A taking since then is the better news. */
+    /* No such message is sent if somebody took the request after it became late. */
     if (at != 0 && !has_come && r->taken.at < at + LATE_S && r->subject.what[0] != '\0') {
         add_news(g, &r->subject, news_of(g, r, NEWS_REQUEST_LATE, "late", at + LATE_S), "", "", "");
     }
@@ -313,8 +327,9 @@ static bool read_request(const struct gathering *g, struct asked *r)
     return true;
 }
 
-/* A step on a wall is the latest news. A donor is neither asked whether the job was done, nor sent
- * an apology for a claim that she has let lapse. */
+/* Adapts the message to requests on a public wall, such as offers of donations, and returns it. A
+ * later step on the wall replaces the message. Kinds that are not rated get general wording on
+ * closing, and so do visits for a claim. Kinds without a time limit get no other messages. */
 static struct news reword(const struct gathering *g, const struct asked *r, struct news news)
 {
     bool is_closing = news.kind == NEWS_REQUEST_DONE || news.kind == NEWS_REQUEST_REFUSED ||
@@ -332,7 +347,8 @@ static struct news reword(const struct gathering *g, const struct asked *r, stru
     return r->wording->is_untimed ? (struct news){.happened_at = 0} : news;
 }
 
-/* Providers send only registered wordings, so the text says that there is something to read. */
+/* Adds a neutral message after a reply, a new door password or a change of kind. SMS providers send
+ * only registered templates, so the message says only that there is something to read. */
 static void gather_reply(struct gathering *g, const struct asked *r)
 {
     const char *ticket = r->subject.ticket;
@@ -386,7 +402,8 @@ struct booked {
     bool is_offered, awaits_visit;
 };
 
-/* Whether a message about an earlier change may have reached the resident, and did not count. */
+/* Returns whether a message about an earlier change may have reached the resident since the
+ * booking's details were last recorded as seen. */
 static bool may_have_heard(const struct gathering *g, const struct heard *heard)
 {
     return db_int(g->store->db, 0,
@@ -396,7 +413,8 @@ static bool may_have_heard(const struct gathering *g, const struct heard *heard)
                   "ssii", NEWS_TOPIC, g->slip, heard->changed_at, heard->shown_at) != 0;
 }
 
-/* This counts what happened, not what is still open, so the answer does not change later. */
+/* Returns whether several dates of the slip changed at this same moment. Dates that are already
+ * dealt with count too, so that the answer does not change later. */
 static bool has_changed_with_others(const struct gathering *g, instant changed_at)
 {
     return db_int(g->store->db, 0,
@@ -405,8 +423,9 @@ static bool has_changed_with_others(const struct gathering *g, instant changed_a
                   "si", g->slip, changed_at) > 1;
 }
 
-/* The templates about a session's time and place speak to a party that has both a place and a time.
- * Without the one for a new end, the older text still tells a new start, and staff tell the end. */
+/* Returns the template for a changed booking. The templates about time and room apply only to a
+ * party that has a seat and a time. If the station has no template for a new end, the message tells
+ * only the new start, and staff tell the end. */
 static enum news_kind choose_template(const struct gathering *g, const struct booked *b)
 {
     const struct ticket_terms *known = &b->heard.known, *truth = &b->heard.truth;
@@ -452,7 +471,8 @@ static void gather_change(struct gathering *g, const struct booked *b)
     instant known_at = known->comes_at != 0 ? known->comes_at : known->starts_at;
     instant shown = news.kind == NEWS_SESSION_OFF ? known_at : truth->comes_at;
     if (news.kind == NEWS_PLACE_GIVEN || news.kind == NEWS_PLACE_OFFERED) {
-        news.useful_until = shown; /* Later, it would promise a time that has passed. */
+        /* After that time, the message would offer a place that is in the past. */
+        news.useful_until = shown;
     }
     if (has_changed_with_others(g, heard->changed_at)) {
         news.kind = NEWS_DATES_CHANGED;
@@ -469,7 +489,8 @@ static void gather_change(struct gathering *g, const struct booked *b)
     }
 }
 
-/* A resident who booked, or heard of a change, on the day before needs no reminder. */
+/* Adds the reminder for the eve of a session, unless the booking was made or changed on that day or
+ * later. */
 static void gather_reminder(struct gathering *g, const struct booked *b)
 {
     const struct ticket_terms *truth = &b->heard.truth;
@@ -485,7 +506,8 @@ static void gather_reminder(struct gathering *g, const struct booked *b)
     }
 }
 
-/* A refused booking has no row, and gets the neutral text. */
+/* Adds the messages about a booking. A refused booking has no row in the table `booking`, and gets
+ * the neutral message. */
 static void gather_booking(struct gathering *g, struct subject subject)
 {
     struct booked b = {.subject = subject};
@@ -526,7 +548,8 @@ static void gather_booking(struct gathering *g, struct subject subject)
 
 /* ---- loans ---- */
 
-/* Only an item with a code has a borrower: nobody knows whose umbrella is still out. */
+/* Adds the reminder to return a loan. Only items with a code get one, because for uncoded items,
+ * such as umbrellas, it is unknown whose is still out. */
 static void gather_loan(struct gathering *g, struct subject subject)
 {
     enum { FRESH_LOAN_S = 30 * MINUTE_S };
@@ -540,7 +563,8 @@ static void gather_loan(struct gathering *g, struct subject subject)
     struct text name =
         loan_list_name_group(g->store, query_text(query, 3), query_text(query, 0), g->arena);
     instant lent_at = query_int(query, 1), due_at = query_int(query, 2);
-    subject.station = arena_strdup(g->arena, query_text(query, 3)); /* The PC has no kiosk. */
+    /* A loan made on the staff web page has no kiosk, so the loan's own station is used. */
+    subject.station = arena_strdup(g->arena, query_text(query, 3));
     query_end(query);
     instant at = news_loan_reminder_at(lent_at, due_at);
     subject.what = shorten(g->arena, name.zh);

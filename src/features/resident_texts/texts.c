@@ -1,5 +1,6 @@
-/* Texts and calls to residents. Whatever touches a ticket makes a job for its slip due. The job
- * queues the slip's news, ticks off what was delivered, and sets itself for the next reminder. */
+/* Sends text messages and calls to residents. Any change to a ticket schedules a job for its slip.
+ * The job queues the slip's news, records delivered news as told, and schedules itself for the next
+ * reminder. */
 #include <inttypes.h>
 
 #include "base/str.h"
@@ -35,7 +36,8 @@ static void delete_job(struct store *store, const struct due_row *due)
 
 static void queue(struct store *store, const char *slip, const struct news *news, instant now)
 {
-    /* Nobody phones about a visit that is off, so its text outlasts a limit for 24 hours. */
+    /* Staff do not phone about a cancelled visit, so its message stays valid a day longer, to
+     * outlast a 24-hour sending limit. */
     int days = news->kind == NEWS_VISIT_OFF ? 2 : 1;
     instant stale_at =
         instant_of_day(day_of_instant(news_daytime_from(news->happened_at)) + days, STALE_S);
@@ -49,7 +51,8 @@ static void queue(struct store *store, const char *slip, const struct news *news
         .happened_at = news->happened_at,
         .not_before = news_daytime_from(now),
         .expires_at = stale_at < news->useful_until ? stale_at : news->useful_until};
-    /* The station may have registered only calls, or only the wordings of an earlier release. */
+    /* Try a text and then a call, and if allowed both again with the neutral template. The station
+     * may have registered only calls, or only an earlier release's templates. */
     int tries = message.not_before >= message.expires_at ? 0
                 : news_may_be_neutral(news->kind)        ? 4
                                                          : 2;
@@ -64,9 +67,8 @@ static void queue(struct store *store, const char *slip, const struct news *news
     }
 }
 
-/* An accepted text counts until the provider reports that it failed. A call does not count, and
- * nor does a text from before the holder last looked or was told, since she then learnt otherwise.
- */
+/* Records the news as told once the provider has accepted its text message. Calls do not count. Nor
+ * does a text sent before the holder last saw or heard the ticket's terms. */
 static void tick_off(struct store *store, const struct news *news, struct arena *arena, instant now)
 {
     struct heard heard;
@@ -85,7 +87,8 @@ static void tick_off(struct store *store, const struct news *news, struct arena 
     }
 }
 
-/* Does nothing unless the last thing that she was told is the text about this change. */
+/* Marks the change as untold again, but only if the text message about it is the last thing that
+ * the resident was told. */
 static void take_back(struct store *store, const char *ticket, instant changed_at,
                       struct arena *arena, instant now)
 {
@@ -100,7 +103,8 @@ static void take_back(struct store *store, const char *ticket, instant changed_a
     }
 }
 
-/* A text to a number that staff have corrected since did not arrive either. */
+/* Marks as untold the slip's news whose text messages were not delivered, or went to a number that
+ * staff have since corrected. */
 static void take_back_undelivered(struct store *store, const char *slip, instant now)
 {
     struct arena arena = {0};
@@ -151,7 +155,8 @@ static void run_slip(struct store *store, const struct due_row *due, instant now
     }
 }
 
-/* Bookings and loans from before the provider was added get their reminders too. */
+/* Schedules the reminders of all coming bookings and open loans, including those made before an SMS
+ * provider was set up. */
 static void run_every_slip(struct store *store, const struct due_row *due, instant now)
 {
     delete_job(store, due);
@@ -168,7 +173,8 @@ static void run_every_slip(struct store *store, const struct due_row *due, insta
 
 /* ---- hooks ---- */
 
-/* Closing a posting's requests takes the turn after the op's (features/wall/course.c). */
+/* Schedules the job of each slip that the op touched. The next turn is included, because the
+ * requests of a wall posting are closed in it (features/wall/course.c). */
 static void heard(struct application *a)
 {
     if (!has_provider(a->store)) {
@@ -201,7 +207,8 @@ static void notified(struct store *store, const char *topic, const char *ref, in
 
 static void channels_changed(struct store *store, instant now)
 {
-    /* This is also called whenever a channel fails, which is no time to go through every slip. */
+    /* This hook also runs whenever a channel fails, so all slips are visited only when the first
+     * provider is added. */
     bool is_on = has_provider(store);
     if (is_on && store_meta_int(store, META_IS_ON, 0) == 0) {
         due_set(store, DUE_EVERY_SLIP, "", now);
@@ -211,7 +218,8 @@ static void channels_changed(struct store *store, instant now)
 
 /* ---- the last look before sending ---- */
 
-/* NULL: the message is no longer true. */
+/* Returns the current news that matches the queued message, or NULL if the message is no longer
+ * true. */
 static const struct news *find_news(struct store *store, const struct message_review *review)
 {
     bool is_neutral =
@@ -229,7 +237,8 @@ static const struct news *find_news(struct store *store, const struct message_re
     return NULL;
 }
 
-/* Why this resident gets no such message, or NULL. `choice` is the envelope's "notify". */
+/* Returns a code for why the resident cannot get this message, or NULL. `choice` is the resident's
+ * chosen way of being notified. */
 static const char *find_obstacle(const struct message_review *review, const struct news *news,
                                  const char *choice, const char *dialled)
 {
@@ -253,7 +262,7 @@ static void review_way(struct store *store, const struct news *news, struct mess
     char *dialled = arena_alloc(review->arena, PHONE_SIZE);
     if (sealed_read(store, review->keys, review->envelope_op, names, 2, review->arena, values) !=
         SEALED_OPENED) {
-        return; /* The outbox finds the same, and waits for the envelope or gives up. */
+        return; /* The outbox will also fail to decrypt the number, and then waits or gives up. */
     }
     review->has_decrypted = true;
     review->code = phone_dial(values[0], dialled) ? find_obstacle(review, news, values[1], dialled)
@@ -282,7 +291,8 @@ static void review_message(struct store *store, struct message_review *review)
     }
 }
 
-/* Reminders were dropped while their bookings seemed to be over. */
+/* After the clock is set back, schedules all reminders again. They were dropped while the wrong
+ * clock made their bookings seem over. */
 static void reset_reminders(struct store *store, const char *kind, instant now)
 {
     due_run_by(store, kind, now);

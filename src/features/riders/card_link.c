@@ -10,8 +10,9 @@
 #include "features/riders/card.h"
 #include "features/riders/card_errands.h"
 
-/* A card lists nothing that is anonymous, erased or discreet, and no child's booking. A complaint
- * about staff could be put on a card of the member whom it is about. */
+/* Returns whether the ticket may be linked to a resident's card. Anonymous, erased and confidential
+ * tickets and children's bookings may not. Nor may complaints about staff, which the accused member
+ * could link to a card of their own. */
 bool card_link_is_offered(struct store *store, const char *ticket)
 {
     struct query *row = db_query(
@@ -35,7 +36,8 @@ bool card_link_is_offered(struct store *store, const char *ticket)
 
 /* ---- the op ---- */
 
-/* It needs no right to the ticket, because a card tells no more than every member's lists. */
+/* Judges the op that links a ticket to a card. The member needs no right to the ticket, because a
+ * card reveals no more than the lists that every member sees. */
 static void decide(struct application *a)
 {
     struct member member;
@@ -58,7 +60,8 @@ static void apply(struct application *a)
 
 /* ---- the page ---- */
 
-/* `id` stays empty unless the field has the code of a card that can list the ticket. */
+/* Adds the field for a card's code, and writes the card's id into `id`. The field gets an error if
+ * the code is bad or the card cannot list this ticket. */
 static void ask_card(struct ledger_call *call, bool is_booking, char id[CARD_ID_SIZE])
 {
     struct code code;
@@ -114,7 +117,7 @@ static bool show(struct ledger_call *call)
     return true;
 }
 
-/* The page is reached only from a ticket. */
+/* Adds nothing to the menu, because the page is reached only from a ticket. */
 static void offer(struct ledger_call *call)
 {
     (void)call;

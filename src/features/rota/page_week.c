@@ -35,7 +35,8 @@ static const char *say_names(struct ledger_call *call, const struct week_cell *c
     return text_join(call->arena, call->lang, names, cell->n);
 }
 
-/* Those whom the rota named as the shift ended; "" if it named nobody, or if that is not known. */
+/* Returns the names that the rota had for this shift when it ended, or "" if it had none or that is
+ * unknown. */
 static const char *say_past_names(struct ledger_call *call, struct week_cell cell)
 {
     const struct duty *duties[WEEK_CELL_DUTIES_MAX];
@@ -56,7 +57,7 @@ static const char *say_past_names(struct ledger_call *call, struct week_cell cel
     return say_names(call, &cell);
 }
 
-/* Leaves out the people whom a closure keeps away. */
+/* Returns the table cell for a staffed shift, without the people whom a closure keeps away. */
 static struct outline_part describe_manned(struct ledger_call *call, const struct week_row *row,
                                            struct week_cell cell)
 {
@@ -135,7 +136,7 @@ static struct outline_part describe(struct ledger_call *call, const struct week_
     return part;
 }
 
-/* Returns the day's hours in which the aspect holds. */
+/* Returns the day's hours in which the station is open or staffed, as `aspect` selects. */
 static struct opening_day find_hours(const struct ledger_call *call, const struct station *station,
                                      enum presence_aspect aspect, day_number day)
 {
@@ -154,7 +155,8 @@ static struct opening_day find_hours(const struct ledger_call *call, const struc
     return hours;
 }
 
-/* A browser's calendar begins with the hours of the door, and each day leads to its closure. */
+/* Adds the calendar's row of opening hours, which only browsers show. Each day links to its closure
+ * page. */
 static void put_door(struct ledger_call *call, const struct station *station, day_number monday)
 {
     ledger_add(call,
@@ -167,7 +169,7 @@ static void put_door(struct ledger_call *call, const struct station *station, da
                                     .label = LT(call, MSG_ROTA_OVER)};
         if (until > call->now) {
             const struct notice *closure = station_find_closure(station, from, until);
-            /* Without a week, only the desk's hours are known. */
+            /* A station without weekly opening hours shows the staffed hours instead. */
             struct opening_day hours = find_hours(
                 call, station, station->week != NULL ? PRESENCE_OPEN : PRESENCE_THERE, monday + i);
             part.id = LP(call, "%s.%d", hours.n > 0 ? "door" : "shut", i + 1);
@@ -302,7 +304,7 @@ static void put_verdict(struct ledger_call *call, const struct station *station,
     }
 }
 
-/* The days that a repetition would change, or "". */
+/* Returns the days of the next week that repeating this week's rota would change, or "". */
 static const char *say_repeated(struct ledger_call *call, day_number monday)
 {
     const char *days[WEEK_DAYS];
@@ -318,7 +320,7 @@ static const char *say_repeated(struct ledger_call *call, day_number monday)
 static void put_tools(struct ledger_call *call, day_number monday)
 {
     day_number today = day_of_instant(call->now);
-    /* Sunday's night shift lasts into Monday. */
+    /* The previous week is still offered on Monday, because Sunday's night shift lasts into it. */
     if (monday >= today || (monday > today - ROTA_KEPT_DAYS &&
                             rota_recall(call, instant_of_day(monday, 0) - 1) != NULL)) {
         ledger_tool(call, "rota.before", "back", MSG_ROTA_BEFORE, rota_path(call, monday - 1));
@@ -430,7 +432,8 @@ static bool show(struct ledger_call *call)
     if (day < today - ROTA_KEPT_DAYS || day > today + DAYS_AHEAD + WEEK_DAYS) {
         return false;
     }
-    /* A week that is over has the shifts of its own time. Its last one ends on the Monday after. */
+    /* A past week is shown with the rota as it was then. It counts as past only after the next
+     * Monday, when its last shift ends. */
     day_number next_monday = day - (day_number)weekday_of_day(day) + WEEK_DAYS;
     const struct catalogue *then =
         next_monday < today ? rota_recall(call, instant_of_day(next_monday, 0) - 1) : NULL;

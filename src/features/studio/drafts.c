@@ -73,7 +73,8 @@ static bool changes_only(const struct studio *studio, const json_t *edits,
     return does;
 }
 
-/* The review leads from an error to the thing that must change with the draft. */
+/* Returns whether an error of the open draft names this object. The object must then be edited in
+ * the same draft, so that both are published together. */
 static bool needs_mending(const struct studio *studio, const struct thing *thing)
 {
     const struct content_problems *problems = &studio->problems[LANG_ZH];
@@ -138,7 +139,8 @@ void studio_open_draft(struct studio *studio, const char *address, const struct 
     studio_switch_draft(studio, key, NULL);
 }
 
-/* `pages` has a space before and after each name. */
+/* Returns whether the path's first segment is in `pages`, a list with a space before and after each
+ * name. */
 static bool is_one_of(const char *path, const char *pages)
 {
     char name[STUDIO_PATH_SIZE + 2];

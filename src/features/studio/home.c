@@ -18,7 +18,8 @@ static const char *describe_change(const struct studio *studio, enum lang lang, 
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit other = edit_at(edits, i);
         if (other.thing.key[0] == '\0' && other.was == NULL) {
-            edit = other; /* A new tile matters more than the one that made way for it. */
+            /* The description names an added tile rather than the tile that was removed for it. */
+            edit = other;
         }
     }
     struct wording wording = {studio->features, studio->base, lang, studio_today(studio), arena};
@@ -132,7 +133,8 @@ static void repeat_in_season(struct doing *doing, const struct studio_deed *deed
     }
 }
 
-/* The question follows the publication, so that it costs no click to leave a season as it is. */
+/* Writes offers to repeat the published change on the seasonal home screens. They come after
+ * publishing, so that declining needs no click. */
 static void put_season_offers(struct maker *maker)
 {
     const struct studio *own = maker->studio;

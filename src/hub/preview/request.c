@@ -17,7 +17,8 @@
 
 enum { USUAL_WIDTH_PX = 1080, USUAL_HEIGHT_PX = 1920, PICTURE_BYTES_MAX = 4 << 20 };
 
-/* The previewed pages show none of these. The staff's rows hold the hashes of their badges. */
+/* The kinds of content that are not copied to the preview, whose pages do not show them. Staff rows
+ * also hold the hashes of badges. */
 #define KINDS_LEFT_OUT (KIND(STAFF) | KIND(SUBJECT) | KIND(SOUNDS) | KIND(PICTURE))
 
 struct screen_search {
@@ -102,7 +103,8 @@ static const char *find_shown_hash(const struct preview_request *request, const 
     return hash;
 }
 
-/* The preview gets the logo and one more picture, so it shows no other poster than that one. */
+/* Writes the pictures for the preview. The preview gets the logo and one more picture, so it shows
+ * no other poster than that one. */
 static void put_pictures(struct buf *out, const struct preview_request *request,
                          struct store *store, struct arena *arena)
 {
@@ -118,7 +120,8 @@ static void put_pictures(struct buf *out, const struct preview_request *request,
 
 /* ---- rows of the feed ---- */
 
-/* Screens name the members, but the preview has no use for their badges and keys. */
+/* Overwrites a member's badge and keys with dummy values of the same length. The preview needs only
+ * the members' names. */
 static void blank_secrets(json_t *member, size_t number, struct arena *arena)
 {
     static const char *const keys[] = {"badge", "sign_key", "box_key", "salt", "secret"};
@@ -129,7 +132,8 @@ static void blank_secrets(json_t *member, size_t number, struct arena *arena)
     }
 }
 
-/* A published timeline would hide the draft's change of the same timetable. */
+/* Returns whether the draft changes the timetable of this timeline row. The published row must then
+ * be left out, as it would hide the change. */
 static bool is_redrafted(const struct preview_request *request, const char *key,
                          struct store *store)
 {
@@ -148,7 +152,8 @@ static bool is_redrafted(const struct preview_request *request, const char *key,
     return is;
 }
 
-/* A kiosk asks the hub which turns of a session are taken. The row gets that answer as "asked". */
+/* Adds the taken time slots of a coming session to its row, under "asked". A real kiosk would ask
+ * the hub for them. */
 static void add_turns(json_t *row, const struct preview_request *request, struct store *store)
 {
     const json_t *session = json_object_get(row, "b");

@@ -15,7 +15,8 @@
 #define SEARCH_PAGE "/search"
 #define INTAKE_PAGE "/new"
 
-/* The stylesheet hides this from every browser that is new enough. */
+/* Writes the warning about an outdated browser. The stylesheet hides it in browsers that are new
+ * enough. */
 static void put_old_browser(struct html *html, enum msg advice)
 {
     html_write(html, "<div class=\"old-browser\">%s</div>", html_say(html, advice));
@@ -74,15 +75,16 @@ static const char *name_station(const struct html *html, const char *id)
     return station != NULL ? text_in(station->name, html->lang) : "";
 }
 
-/* An address names its station, so that one tab cannot change another. */
+/* Returns the link to a page. It names the station, so that switching stations in one browser tab
+ * does not affect another. */
 static const char *link_page(const struct turn *turn, const struct navigation *navigation,
                              const struct nav_page *page)
 {
     return station_link_page(turn, page->path, navigation->station);
 }
 
-/* The station's name opens the list of all stations. Each leads to the same tab of the navigation,
- * because the record that is open belongs to one station. */
+/* Returns the menu for switching stations. Each link leads to the current section's page and not to
+ * the open record, which belongs to one station. */
 static struct markup make_switch(struct html *html, const struct navigation *navigation,
                                  const char *classes)
 {
@@ -114,8 +116,8 @@ static struct markup make_switch(struct html *html, const struct navigation *nav
 
 /* ---- the navigation ---- */
 
-/* Work may arrive while a page is open, so the duties that are not in use are written, but hidden.
- */
+/* Writes one entry of the side menu. Unused entries of the duty group are written but hidden, so
+ * that a live update can show them when work arrives. */
 static void put_entry(const struct turn *turn, struct html *html,
                       const struct navigation *navigation, const struct nav_page *page)
 {
@@ -168,14 +170,15 @@ static void put_side(const struct turn *turn, struct html *html,
                html_say(html, MSG_WEB_ALL_PAGES));
 }
 
-/* On a page that the station does not use, the other unused pages have tabs too. */
+/* Returns whether the page gets a tab. Pages that the station does not use get one only while the
+ * current page is unused too. */
 static bool has_tab(const struct navigation *navigation, const struct nav_page *page)
 {
     return page->entry == navigation->entry && page->under == NULL &&
            (page->is_used || (navigation->current != NULL && !navigation->current->is_used));
 }
 
-/* The pages of the current entry, if it has several. */
+/* Writes the tabs of the current menu entry, if it has several pages. */
 static void put_sections(const struct turn *turn, struct html *html,
                          const struct navigation *navigation)
 {
@@ -214,7 +217,7 @@ static struct markup make_related(const struct turn *turn, struct html *html,
     return html_cut(html, mark);
 }
 
-/* A phone has room for one more entry after today and the requests. */
+/* Returns the menu entry for the last free tab on a phone, after "today" and "requests". */
 static enum nav_entry choose_phone_tab(const struct navigation *navigation)
 {
     static const enum nav_entry wanted[] = {NAV_CARE, NAV_ARRIVALS, NAV_LENDING};
@@ -249,7 +252,8 @@ static void put_phone_tabs(const struct turn *turn, struct html *html,
 
 /* ---- the top bar ---- */
 
-/* It is sent as a form, because an address with a name in it stays in browsers and logs. */
+/* Writes the search box. It is posted, because a URL with a resident's name would stay in browser
+ * histories and logs. */
 static void put_search(struct html *html)
 {
     const char *label = html_say(html, MSG_WEB_SEARCH);
@@ -261,7 +265,8 @@ static void put_search(struct html *html)
                markup_icon(html, "search"), label, html_say(html, MSG_FIND_HINT));
 }
 
-/* Only a manager can replace a PIN, and not on a linked phone. */
+/* Returns the menu item for changing the PIN. It is empty except for a manager who is not on a
+ * linked phone. */
 static struct markup make_pin_item(const struct turn *turn, struct html *html)
 {
     if (turn->member.role != MEMBER_HEAD || turn->session == NULL ||
@@ -310,7 +315,7 @@ static void put_top(const struct turn *turn, struct html *html, const struct nav
                make_button(html, MSG_WEB_SEARCH, "search", "plain phone-only end",
                            COUNTER_ROOT SEARCH_PAGE));
     put_search(html);
-    /* shell/alerts.js shows it, because there is no sound without a script. */
+    /* The sound button is hidden until shell/alerts.js shows it, because sound needs a script. */
     struct attributes sound =
         html_attributes(html, " id=\"sound\" hidden data-on=\"%s\" data-off=\"%s\"",
                         html_say(html, MSG_WEB_SOUND_ON), html_say(html, MSG_WEB_SOUND_OFF));
@@ -326,7 +331,8 @@ static void put_top(const struct turn *turn, struct html *html, const struct nav
     html_write(html, "</div>\n");
 }
 
-/* This is on every page, because signing in or the list may be what fails. */
+/* Writes the banner about a fault of the hub, if there is one. Every page has it, because the fault
+ * may prevent signing in or opening other pages. */
 static void put_fault(struct html *html)
 {
     enum fault fault = html->store != NULL ? fault_find(store_path(html->store), NULL) : FAULT_NONE;
@@ -345,7 +351,7 @@ static void put_stale(struct html *html)
                html_say(html, MSG_COUNTER_STALE, text_clock(html->arena, html->now)));
 }
 
-/* ---- the whole ---- */
+/* ---- the whole page ---- */
 
 static void put_outside(const struct turn *turn, struct html *html)
 {
@@ -383,7 +389,7 @@ static void put_inside(const struct turn *turn, struct html *html)
     html->related = make_related(turn, html, &navigation);
 }
 
-/* The pages of wardens and viewers have no alerts and no script. */
+/* Writes the HTML head for wardens and viewers, whose pages have no alerts and no script. */
 static void put_plain_head(struct html *html, enum msg title, struct attributes body)
 {
     html_write(html,

@@ -64,16 +64,18 @@ static bool may_administer(const struct turn *turn)
 #define REGISTER COUNTER_LEDGER "/people"
 #define SETTINGS "/settings"
 
-/* The hand-written pages. Within an entry they come before the ledgers, in this order. Those of
- * NAV_EMERGENCY and NAV_RESIDENTS come after them, because these must lead to the alarms and to the
- * register. */
+/* The pages that have their own handlers, as opposed to the ledgers (pages generated from data).
+ * Within a menu entry they come before the ledgers, in this order. In NAV_EMERGENCY and
+ * NAV_RESIDENTS they come last, so that those entries open the alarms and the register. */
 static const struct {
     enum nav_entry entry;
     enum msg label;
     const char *path;
     bool (*may_open)(const struct turn *turn); /* NULL: everybody may */
-    unsigned needs;    /* any of these (enum usage); 0: every station uses it */
-    const char *under; /* as in struct nav_page */
+    /* Flags of enum usage, of which the station must use one. 0: the page is always in use. */
+    unsigned needs;
+    /* The path of the page that links to this one, or NULL if this page has its own tab. */
+    const char *under;
 } written_pages[] = {
     {NAV_TODAY, MSG_WEB_NAV_TODAY, "", NULL, 0, NULL},
     {NAV_REQUESTS, MSG_WEB_NAV_REQUESTS, "/requests", NULL, 0, NULL},
@@ -99,13 +101,17 @@ static const struct {
     {NAV_SETTINGS, MSG_PROGRAMMES_SETTINGS, SETTINGS, may_edit, 0, NULL},
 };
 
-/* The entry of each ledger, by the first steps of its paths. Within an entry they come in this
- * order. The last row takes every other ledger, so that a new one cannot be out of reach. */
+/* Maps each ledger (a page generated from data) to its menu entry, by the start of its path. Within
+ * an entry, ledgers come in this order. The last row matches all others, so that a new ledger is
+ * always reachable. */
 static const struct {
     const char *word;
     enum nav_entry entry;
-    unsigned needs;    /* as above; most ledgers offer themselves only where they are used */
-    const char *under; /* as above */
+    /* Flags of enum usage, of which the station must use one, or 0. Most ledgers check this
+     * themselves. */
+    unsigned needs;
+    /* The path of the page that links here, "" for the entry's first page, or NULL for a tab. */
+    const char *under;
 } ledgers[] = {
     {"check-ins", NAV_ARRIVALS, USES_CHECK_INS, NULL},
     {"contact", NAV_ARRIVALS, 0, NULL},
@@ -148,8 +154,7 @@ static const struct {
     {NULL, NAV_FIGURES, 0, NULL},
 };
 
-/* No page of these entries stands for the others, so they begin with a list if they have several.
- */
+/* Menu entries without a main page. If such an entry has several pages, it opens a list of them. */
 static const struct {
     enum nav_entry entry;
     enum msg label;
@@ -203,7 +208,8 @@ static struct ledger_page list_ledgers(const struct turn *turn)
                                  .member = &turn->member,
                                  .now = env->wall(env->ctx),
                                  .lang = turn->lang};
-    /* Some ledgers are offered only to browsers, which they know by the memory. */
+    /* Some ledgers are offered only to browsers, which they recognise by a non-NULL
+     * ledger_memory. */
     return ledger_make_with(&asker, place, &(struct ledger_memory){0}, turn->arena);
 }
 
@@ -287,7 +293,8 @@ static const struct nav_page *find_page(const struct navigation *navigation, con
     return NULL;
 }
 
-/* A page gets a tab if the page with its button is not in this member's menu. */
+/* Gives a page its own tab if the page that normally links to it is unused or not in this member's
+ * menu. */
 static void give_tabs_to_orphans(struct navigation *navigation)
 {
     for (struct nav_page *page = navigation->pages; page < navigation->pages + navigation->n;
@@ -340,7 +347,7 @@ static void mark_current(struct navigation *navigation, const struct turn *turn)
     }
     for (size_t i = 0; i < navigation->n; i++) {
         const struct nav_page *page = &navigation->pages[i];
-        /* A tab stays in its own section, even if another section's route serves it. */
+        /* A page in use can be the current tab even if its route names another menu entry. */
         bool is_borrowed = page->is_used && page->entry != NAV_TODAY;
         if ((page->entry == navigation->entry || is_borrowed) &&
             is_at_or_below(known, page->path) &&

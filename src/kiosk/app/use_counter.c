@@ -7,7 +7,8 @@
 #include "core/content/catalogue/errands.h"
 #include "kiosk/app/visit.h"
 
-/* Nothing wipes an untouched home screen, so after this pause the next touch is a new visit's. */
+/* The home screen has no idle timeout that would end a visit, so there a pause of NEXT_VISIT_MS
+ * ends it. */
 enum { NEXT_VISIT_MS = IDLE_AFTER_S * 1000, WRITE_AFTER_MS = HOUR_S * 1000 };
 
 static void add_item(struct use_visit *visit, enum use_what what, const char *prefix,
@@ -39,7 +40,8 @@ static void add_search(struct use_visit *visit, const char *words)
     }
 }
 
-/* `ref` is the id of a request, or else of an event, a room or one of their sessions. */
+/* Returns whether the form or event is confidential. `ref` is the id of a request, or else of an
+ * event, a room or one of their sessions. */
 static bool is_discreet(const struct catalogue *catalogue, bool is_request, const char *ref)
 {
     struct session_ref session;
@@ -109,8 +111,9 @@ static bool is_printed(const struct app *app, const struct event *event)
             event->job_state == PRINTER_JOB_UNCONFIRMED);
 }
 
-/* A tile that leads straight to an errand counts only as that errand, because an errand's number is
- * not shown while it is small. */
+/* Adds the current screen's errand or tile, form and printout to the visit's counts. A tile that
+ * opens an errand counts only as that errand, because the tile would reveal an errand's small
+ * count, which is hidden. */
 static void watch(struct use_counter *counter, const struct app *app, const struct event *event)
 {
     const struct visit *visit = &app->visit;

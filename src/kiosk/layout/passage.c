@@ -30,8 +30,8 @@ static int put_section(const struct ui *ui, struct box box, const char *heading,
     return in.y - box.y;
 }
 
-/* As many paragraphs as stand on one page, or sentences of the first; *rest is what is left, NULL
- * if nothing. */
+/* Returns as many of the text's paragraphs as fit on one page, or else as many sentences of the
+ * first. Sets *rest to the remaining text, or NULL. */
 static const char *paragraphs_fitting(const struct canvas *canvas, struct column *column,
                                       const char *heading, const char *text, enum type type,
                                       const char **rest)
@@ -76,7 +76,8 @@ void column_card(const struct canvas *canvas, struct column *column, const char 
 void column_lead_card(const struct canvas *canvas, struct column *column, const char *heading,
                       const char *text)
 {
-    /* Large type is large enough, and more would push the next answer off the page. */
+    /* In large-type mode the text is not enlarged further, as that would push the next answer off
+     * the page. */
     bool is_large = canvas->app->style.type_scale == SCALE_LARGE;
     put_parts(canvas, column, heading, text, is_large ? TYPE_BODY : TYPE_LEAD);
 }

@@ -25,12 +25,12 @@ struct scene {
     struct env env;
     struct store *store;
     struct catalogue catalogue;
-    const struct menu *menu; /* that is previewed, or NULL */
+    const struct menu *menu; /* the menu that is previewed, or NULL */
     struct render *render;
     struct render_pictures pictures;
     struct app app;
 
-    /* These belong to the scene_show that is running. */
+    /* The following fields are valid only during a call of scene_show. */
     scene_visitor *visit;
     void *ctx;
     int pages;
@@ -184,7 +184,7 @@ static const struct menu *find_menu(const struct scene *scene)
     return NULL;
 }
 
-/* The menu is shown even on a day on which another one would replace it. */
+/* Makes the previewed menu the current one, even on a day when a seasonal menu would replace it. */
 static void impose_menu(struct scene *scene)
 {
     struct menu *always = arena_alloc(&scene->arena, sizeof *always);
@@ -285,7 +285,8 @@ bool scene_is_menu(const struct scene *scene)
 
 /* ---- showing ---- */
 
-/* The kiosk is online, and those devices work that it has. */
+/* Starts the simulated kiosk. It is online, and all the devices that the real kiosk has are
+ * working. */
 static void start_kiosk(struct scene *scene, struct scene_look look)
 {
     const struct station *station = catalogue_find_station(&scene->catalogue, scene->input.station);
@@ -411,7 +412,7 @@ static void show_object(struct scene *scene)
                                              ? catalogue_find_request(&scene->catalogue, input->id)
                                              : NULL;
     if (input->kind == CONTENT_NOTICE) {
-        show_pages(scene); /* The home screen comes first. */
+        show_pages(scene); /* A notice is first shown on the home screen. */
     }
     if (session != NULL) {
         app_go(&scene->app, SCREEN_SESSION, session->id);
@@ -436,7 +437,7 @@ static void show_object(struct scene *scene)
 
 static void show_home_with_short_lines(struct scene *scene, bool has_short_names)
 {
-    /* No other reader has the catalogue of the scene's store. */
+    /* Casting away const is safe, because only this scene uses the catalogue. */
     struct menu_item *items = (struct menu_item *)scene->menu->items;
     size_t n = scene->menu->items_len;
     struct menu_item *real = arena_array(&scene->arena, n, sizeof *real);

@@ -18,9 +18,11 @@
 #include "service/intent/outside.h"
 #include "service/search/crisis_form.h"
 
-/* It marks a text that is to be checked at that time. The key is the op's row. */
+/* The kind of timer that marks a resident's text as due to be checked for signs of danger. Its key
+ * is the op's row number. */
 #define DUE_UNCHECKED "cry_unchecked"
-/* With a station's id: the end of the last night in which a text without a number has rung. */
+/* The prefix of a meta key, followed by a station's id. The value is the end of the last night in
+ * which a text without a phone number raised an alarm. */
 #define META_NIGHT "cry_night/"
 
 enum { AT_ONCE_S = 1, ARRIVING_S = 5 };
@@ -34,7 +36,8 @@ static void set_mark(struct store *store, int64_t op, instant at)
 
 /* ---- noting the ops that may have a resident's text ---- */
 
-/* A member who takes a call or logs a request knows what she has written. */
+/* Returns whether staff wrote the op's text. Such a text needs no alarm, because staff already know
+ * it. */
 static bool is_written_by_staff(const struct application *a)
 {
     const char *via = row_text(a->body.json, "via");
@@ -82,7 +85,8 @@ static void hear(struct application *a)
     }
 }
 
-/* A timer has no keys, so it only leaves the mark for cries_catch_up. */
+/* Postpones the timer by a second. A timer lacks the keys to decrypt the text, so the check is left
+ * to cries_catch_up. */
 static void mark_again(struct store *store, const struct due_row *due, instant now)
 {
     due_set(store, due->kind, due->key, now + AT_ONCE_S);
@@ -90,7 +94,9 @@ static void mark_again(struct store *store, const struct due_row *due, instant n
 
 /* ---- checking one text ---- */
 
-/* A warden's report names no ticket, and a booking from a phone has no kiosk. */
+/* Fills in the alarm's id, ticket, kiosk, station and time from the op, and returns false if that
+ * fails. The joins are optional: a warden's report names no ticket, and a booking from a phone has
+ * no kiosk. */
 static bool describe(struct store *store, int64_t op, struct alarm *out)
 {
     struct query *row =
@@ -110,7 +116,8 @@ static bool describe(struct store *store, int64_t op, struct alarm *out)
     return is_found;
 }
 
-/* The text may have waited at a kiosk or for the morning, while staff dealt with it. */
+/* Returns whether the text already has an alarm, was read, or its request was taken since. That can
+ * happen while the text waits at an offline kiosk or for the morning. */
 static bool is_known_to_staff(struct store *store, int64_t op, const struct alarm *cry)
 {
     struct alarm own;
@@ -137,7 +144,7 @@ static bool has_number_in(const json_t *person)
     return is_written || row_text(person, "phone")[0] != '\0';
 }
 
-/* Returns the ticket's next op after that row which may have a text of hers, or 0. */
+/* Returns the ticket's next op after the row `after` that may have a text by the resident, or 0. */
 static int64_t find_next_text(struct store *store, const char *ticket, int64_t after)
 {
     return db_int(store->db, 0,
@@ -147,7 +154,8 @@ static int64_t find_next_text(struct store *store, const char *ticket, int64_t a
                   "si", ticket, after);
 }
 
-/* She may have left it with any text of the ticket, before or after the cry. */
+/* Returns whether the resident has left a phone number, as a contact or in any text of the
+ * ticket. */
 static bool has_number(struct store *store, const struct hub_keys *keys, const char *ticket)
 {
     bool has = db_int(store->db, 0,
@@ -163,7 +171,8 @@ static bool has_number(struct store *store, const struct hub_keys *keys, const c
     return has;
 }
 
-/* For a text without a number. Returns the morning if one has rung tonight already, and else 0. */
+/* Allows one alarm per station and night for texts without a phone number. Returns 0 if the alarm
+ * may be raised now, and otherwise the morning until which it must wait. */
 static instant use_up_night(struct store *store, const char *station, instant now)
 {
     char key[sizeof META_NIGHT + KIOSK_ID_SIZE];
@@ -180,7 +189,8 @@ static instant use_up_night(struct store *store, const char *station, instant no
     return 0;
 }
 
-/* A call that is past its first rounds begins again for the new text. */
+/* Raises an alarm for the text, unless its ticket has an untaken one. The calls to staff for that
+ * alarm, and for the station's other untaken alarms about texts, are renewed. */
 static void call_staff(struct store *store, struct alarm *cry, instant now)
 {
     bool has_joined = false;
@@ -225,8 +235,9 @@ static void put_deferred(struct store *store, int64_t op, instant now, struct bu
     }
 }
 
-/* Checks the text whose key is at that place in `marks`, and returns whether it has called staff.
- * A text with a number adds the cries that were put off for the lack of one. */
+/* Checks the text whose key is at offset `at` in `marks`, and returns whether it tells of a danger
+ * unknown to staff. If the text gives a phone number, the ticket's texts that were postponed for
+ * lack of one are appended to `marks`. */
 static bool check(struct store *store, const struct hub_keys *keys, struct buf *marks, size_t at,
                   instant now)
 {

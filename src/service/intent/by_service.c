@@ -34,10 +34,12 @@ void by_service_note(struct draft *draft, const struct catalogue *catalogue, con
     }
 }
 
-/* What the service's own answer in the form, if it has one, means for the request. */
+/* How the service that opened a form applies to the request: not at all, openly, or through an
+ * answer that is personal data. */
 enum bearing { SERVICE_IS_OFF, SERVICE_IS_OPEN, SERVICE_IS_PERSONAL };
 
-/* A visitor who has changed that answer asks for something else. */
+/* Returns how the draft's service applies to the request. A service may preset one answer; a
+ * visitor who has changed that answer no longer asks for the service. */
 static enum bearing find_bearing(const struct draft *draft, const struct request_kind *kind)
 {
     size_t field = 0, option = 0;
@@ -76,8 +78,9 @@ static void put_pair(const char *key, enum msg label, const char *words, const c
     buf_putc(out, ']');
 }
 
-/* The name or fee of a service would tell its personal answer, but the form's fee may be wrong for
- * it. A service that says no more than its form adds nothing. */
+/* Appends the service's name and fee where they differ from the form's. If they would reveal a
+ * personal answer, the name is omitted and a differing fee is written as empty, so that the form's
+ * fee is not shown instead. */
 void by_service_put_shown(const struct draft *draft, const struct request_kind *kind,
                           struct buf *out)
 {

@@ -8,9 +8,9 @@
 #include "core/store/records/query.h"
 #include "service/staff_api/token.h"
 
-/* A ticket is still found for this long after it has ended. The fewer there are, the less a guess
- * is worth: with three codes each, one of 1,000 is hit once in 33,000 tries, and a kiosk allows 30
- * an hour. */
+/* A short code still finds its ticket for this long after the ticket has ended. The limit makes
+ * guessing hard: with 1,000 tickets of three codes each, one guess in 33,000 succeeds, and a kiosk
+ * allows 30 an hour. */
 enum { HOLDS_S = 30 * DAY_S };
 
 static bool is_current(struct store *store, const char *number, instant now,
@@ -71,7 +71,8 @@ bool short_code_find(struct store *store, struct slip_keys keys, const char *sta
     return !search.match.opens_all || token_make(&signer, &said, out->token);
 }
 
-/* Two groups of four digits would read as a telephone number. */
+/* Returns the code in groups of two digits, or NULL if its length is wrong. Two groups of four
+ * would look like a telephone number. */
 const char *short_code_show(struct arena *arena, const char *digits)
 {
     return strlen(digits) != NUMBER_SHORT_DIGITS

@@ -122,7 +122,7 @@ static json_t *parse_value(struct slot slot, const char *typed, const char **pro
                           problem);
 }
 
-/* A past day may stay in a list that had it. */
+/* Returns whether `value` has a past day that the old value `was` did not have. */
 static bool adds_past_day(const json_t *was, const json_t *value, day_number today)
 {
     bool does = json_day(value) != 0 && json_day(value) < today &&
@@ -229,7 +229,8 @@ static const char *read_hours(struct slot slot)
                               rhythm_say_clock(slot.arena, times.ends_s));
 }
 
-/* There is only one span, so a space separates nothing. */
+/* Parses one span of hours into *out, and returns the problem or NULL. Spaces are removed first, so
+ * that they are not read as separating spans. */
 static const char *read_span(struct slot slot, const char *typed, struct opening_span *out)
 {
     char *joined = arena_strdup(slot.arena, typed), *end = joined;
@@ -350,7 +351,8 @@ static const char *read_period(struct slot slot)
     return arena_printf(slot.arena, "%s:%d", unit, (int)get_number(slot.holder, unit));
 }
 
-/* The code is one of the question's choices, or was read from an object. */
+/* Turns a code such as "days:3" into {"unit", "n"}. The code is not validated, because it is one of
+ * the question's choices or was read from an object. */
 static json_t *decode_length(const char *code)
 {
     size_t len = strcspn(code, ":");
@@ -389,7 +391,7 @@ static const char *write_length(struct slot slot, const char *typed)
 
 static const struct {
     const char *word;
-    const char *other_keys; /* that an answer may change, beside the question's own */
+    const char *other_keys; /* the keys, besides the question's own, that an answer may change */
     const char *(*read)(struct slot slot);
     const char *(*write)(struct slot slot, const char *typed);
 } types[QUESTION_TYPES] = {
@@ -429,7 +431,8 @@ const char *question_read(const struct question *question, const json_t *object,
 const char *question_write(const struct question *question, json_t *object)
 {
     const char *typed = question->typed != NULL ? question->typed : "";
-    /* The same answer gives another value once the hours have changed. */
+    /* These types are written even if the answer is unchanged, because their values depend on the
+     * hours. */
     if (question->type == QUESTION_TURNS || question->type == QUESTION_EVE) {
         return types[question->type].write(find_slot(question, object), typed);
     }
@@ -476,7 +479,8 @@ const char *question_say(const struct question *question, const json_t *object)
     }
 }
 
-/* Rare rhythms are listed only while they are the answer. Several weekdays are ticked instead. */
+/* Lists the choices of recurrence, and returns their number. Rare ones are listed only if they are
+ * the current answer. Combinations of weekdays are left out, as they have checkboxes. */
 static size_t list_rhythms(const struct question *question, struct question_choice *all)
 {
     struct arena *arena = question->examples->arena;

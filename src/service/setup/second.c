@@ -1,4 +1,5 @@
-/* Copies the model's objects, and points their references at the copies. */
+/* Copies the content of a model station for a new station, and points the references at the
+ * copies. */
 #include "service/setup/second.h"
 
 #include <stdlib.h>
@@ -23,7 +24,8 @@ bool second_lists(const struct second_station *second, const char *table,
            kinds_list_has(yaml_get(lists, section->key), key);
 }
 
-/* A form for staff only is stored as another kind, but references do not tell the two apart. */
+/* Returns the name "KIND/ID" by which references know this object. A staff-only form is stored
+ * under a kind of its own, but references use its section's kind. */
 static const char *name_target(const struct second_station *second, const char *name)
 {
     const struct section *section = section_of_name(&second->examples->sections, name);
@@ -33,7 +35,8 @@ static const char *name_target(const struct second_station *second, const char *
 
 /* ---- references ---- */
 
-/* `fates` has the new id of each target by its name, or null if the target is left out. */
+/* Looks up an id of any of these kinds in `fates`. Returns the copy's id, JSON null if the object
+ * is left out, or NULL if `fates` does not list it. */
 static json_t *find_fate(const json_t *fates, uint64_t kinds, const char *id)
 {
     json_t *fate = NULL;
@@ -44,7 +47,8 @@ static json_t *find_fate(const json_t *fates, uint64_t kinds, const char *id)
     return fate;
 }
 
-/* The checker knows which values are references. */
+/* Replaces each reference in `object` by its entry in `fates`. The content checker is run to find
+ * out which values are references. */
 static void redirect_references(const struct second_station *second, json_t *object,
                                 const struct rule *rule, const json_t *fates)
 {
@@ -52,7 +56,8 @@ static void redirect_references(const struct second_station *second, json_t *obj
     struct checker checker = examples_make_checker(second->examples);
     struct spots spots = {.arena = &arena};
     const struct content_problem root = {.kind = "", .id = "", .item = "", .key = "", .path = ""};
-    json_t *old = json_deep_copy(object); /* The tree points into its texts. */
+    /* A copy is checked, because the checker's tree points into strings that are replaced below. */
+    json_t *old = json_deep_copy(object);
     checker.arena = &arena;
     json_decref(check_object(&checker, json_tree_make(&spots, root, old, rule, 0), rule->shape));
     for (const struct reference *one = checker.references; one != NULL; one = one->next) {
@@ -66,8 +71,8 @@ static void redirect_references(const struct second_station *second, json_t *obj
     arena_fini(&arena);
 }
 
-/* Removes the references that are null, each with the entry that has it. Returns false if the whole
- * value must go. */
+/* Removes null references from `value`, together with the entries that need them. Returns false if
+ * the caller must remove the whole value. */
 static bool prune(json_t *value, const struct rule *rule, bool is_root)
 {
     size_t len = json_array_size(value);
@@ -92,7 +97,8 @@ static bool prune(json_t *value, const struct rule *rule, bool is_root)
     return !json_is_null(value) && (left == len || (left > 0 && left >= (size_t)rule->min));
 }
 
-/* Takes `fates`. An object that cannot do without a missing one goes too, and so on. */
+/* Redirects the references of the new station's objects, and takes ownership of `fates`. An object
+ * that loses an essential reference is removed too, and this repeats until none is. */
 static void apply_fates(const struct second_station *second, json_t *content, json_t *fates)
 {
     while (json_object_size(fates) > 0) {
@@ -136,7 +142,8 @@ void second_leave_out(const struct second_station *second, json_t *content, cons
 
 /* ---- objects ---- */
 
-/* An id keeps its stem if it can, because updates recognise an example by that. */
+/* Returns the id for a copy: the old id with the new station's prefix, or a hash if that is too
+ * long or taken. The rest of the id is kept because updates recognise built-in examples by it. */
 static const char *make_id(const struct second_station *second, const char *old, json_t *used)
 {
     struct arena *arena = second->examples->arena;
@@ -165,7 +172,8 @@ static json_t *copy_one(const struct second_station *second, const struct sectio
     return object;
 }
 
-/* The errands that an errand replaces are no references, so the checker does not list them. */
+/* Points each errand's `replaces` list at the copies. The content checker does not treat these ids
+ * as references, so they are handled separately. */
 static void redirect_replaced(json_t *objects, const json_t *fates)
 {
     const char *name;

@@ -1,4 +1,5 @@
-/* Turns each value that may be a fact of the model into a question (question.h). */
+/* When a new station is copied from a model station, turns each value that may be true only of the
+ * model into a question for the manager (question.h). */
 #include <string.h>
 
 #include "base/hash.h"
@@ -17,11 +18,11 @@
 enum { NAME_LEAST_BYTES = 6, PHONE_LEAST_DIGITS = 7, SHORT_ANSWER_MOST = 6 };
 
 #define ERRANDS_KEY "errands"
-/* Two stations need not both offer an object of these kinds. */
+/* The kinds of object that the manager may leave out of the new station. */
 static const uint64_t optional_kinds = KIND(SERVICE) | KIND(SERIES) | KIND(ROOM) | KIND(QUEUE) |
                                        KIND(LENDABLE) | KIND(SUPPLY) | KIND(AMENITY) | KIND(GIFT) |
                                        KIND(TEAM) | KIND(BROADCAST);
-/* These keys of the sections under `own` name the model's places, people and numbers. */
+/* The keys whose values name the model station's places, people and phone numbers. */
 static const char naming_keys[] = "name area address steward phone night_phone text_phone "
                                   "steward_phone";
 
@@ -44,7 +45,8 @@ struct fact_place {
     const char *path;
     const struct shape *shape;
     const char *key;
-    bool is_fact, is_local; /* The table of that name lists one of the keys above the value. */
+    /* Whether the rule tables "facts" and "local" list this value's key or an enclosing key. */
+    bool is_fact, is_local;
 };
 
 /* ---- which texts are about the model ---- */
@@ -128,8 +130,8 @@ static const char *suggest_text(const struct fact_search *search, const char *te
 
 /* ---- questions ---- */
 
-/* The field's name depends on the model's answer, so an answer to an outdated question is unused.
- */
+/* Adds a question about the value at `place`. The form field's name includes a hash of the model
+ * station's value, so an answer is ignored if that value has changed since. */
 static void ask(struct fact_search *search, struct fact_place place, enum question_type type,
                 const json_t *object)
 {
@@ -166,7 +168,8 @@ static void ask(struct fact_search *search, struct fact_place place, enum questi
     }
 }
 
-/* The manager reviews the Chinese, so English that names the model is dropped. */
+/* Adds a question if this text may be true only of the model station. An English text that names
+ * the model is removed, because the manager reviews only the Chinese. */
 static void search_text(struct fact_search *search, struct fact_place place, json_t *object,
                         json_t *value)
 {
@@ -241,7 +244,8 @@ static void search_value(struct fact_search *search, struct fact_place place,
     }
 }
 
-/* A service without dates has its days and hours only in words, which these questions replace. */
+/* Collects the questions about one copied object. A service without dates has its days and hours
+ * only as text, so they are unpacked for the questions and packed again afterwards. */
 static void search_object(struct fact_search *search, const char *name, json_t *object)
 {
     const struct examples *examples = search->second->examples;
@@ -269,7 +273,7 @@ static void search_object(struct fact_search *search, const char *name, json_t *
 
 /* ---- parts ---- */
 
-/* Empties `found`. */
+/* Returns a copy of `part` with the questions in `found`, and empties `found`. */
 static struct second_part *make_part(const struct fact_search *search, struct second_part part,
                                      struct buf *found)
 {
@@ -345,7 +349,8 @@ struct second_part *second_list_parts(const struct second_station *second,
     return offers;
 }
 
-/* `answered` is the errand that the question was asked about, with the answer. */
+/* Copies the answer from the errand `answered` to every copied errand that had the same text at the
+ * question's path. */
 static void spread_answer(const struct second_station *second, const struct question *question,
                           const json_t *answered, json_t *content)
 {

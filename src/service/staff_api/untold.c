@@ -35,7 +35,7 @@ struct sentence {
 #define ADD(s, ...) ((s)->parts[(s)->n++] = text_fmt((s)->arena, (s)->lang, __VA_ARGS__))
 #define ADD_PLAIN(s, message) ((s)->parts[(s)->n++] = text_get((s)->lang, message))
 
-/* Names only the day while she has no time of her own. */
+/* Returns the time at which the resident is to come, or only the day if no time is assigned yet. */
 static const char *say_time(const struct sentence *s, const struct ticket_terms *terms)
 {
     return terms->comes_at != 0 ? text_moment(s->arena, s->lang, terms->comes_at, s->desk->now)
@@ -54,7 +54,8 @@ static bool is_promoted(const struct concerned_row *row)
            (row->known.state == TERMS_WAITING || row->answer_hours != 0);
 }
 
-/* The time that booking_say_change takes as her former one. */
+/* Returns the resident's previous appointment time to pass to booking_say_change, or 0 after a
+ * promotion from the waiting list. */
 static instant find_former_time(const struct concerned_row *row)
 {
     return is_promoted(row)              ? 0
@@ -62,7 +63,8 @@ static instant find_former_time(const struct concerned_row *row)
                                          : row->known.comes_at;
 }
 
-/* Whether booking_say_change has the words for it. */
+/* Returns whether the change concerns a booking's time, so that booking_say_change can describe
+ * it. */
 static bool is_change_of_time(const struct concerned_row *row)
 {
     bool has_times =
@@ -176,7 +178,8 @@ const char *untold_say(const struct desk *desk, const struct concerned_row *row,
 
 /* ---- the list ---- */
 
-/* The caller frees *out. */
+/* Lists the changed tickets whose holders this member still has to inform, and returns their
+ * number. The caller frees *out. */
 static size_t list_untold(const struct desk *desk, struct concerned_row **out)
 {
     size_t n = guest_changed(desk->store, desk->member.station, desk->now, out);
@@ -192,8 +195,8 @@ static size_t count_people(const struct concerned_row *rows, size_t n)
     return people;
 }
 
-/* Every staff page counts, and after a change all open pages of a station do so at once. So a
- * connection keeps the station's rows until the data or the minute changes. */
+/* A cache of a station's changed tickets, valid until the data or the minute changes. Every staff
+ * page shows their count, and after a change all open pages ask for it at once. */
 struct untold_memo {
     uint64_t key; /* a hash of the station, the minute and the data's version; 0: the rows must not
                      be used again */
@@ -206,7 +209,7 @@ static const struct untold_memo *recall_rows(const struct desk *desk)
     struct store *store = desk->store;
     uint64_t key =
         hash_word(hash_part(HASH_BEGIN, desk->member.station), (uint64_t)(desk->now / MINUTE_S));
-    /* A batch's changes may be taken back, which leaves the version as it is. */
+    /* Nothing is cached during a batch, because a rollback would not change the data's version. */
     key = store->is_in_batch ? 0 : hash_word(key, (uint64_t)store_data_version(store));
     if (key != 0 && store->untold != NULL && store->untold->key == key) {
         return store->untold;
@@ -270,7 +273,8 @@ static void put_row(const struct desk *desk, const struct concerned_row *row, st
     arena_fini(&arena);
 }
 
-/* Puts the rows that a kiosk can word itself first, and returns their number. */
+/* Moves to the front the changes of time, which a kiosk can describe without the hub's sentence,
+ * and returns their number. */
 static size_t sort_changes_first(struct concerned_row *rows, size_t n)
 {
     size_t kept = 0;
@@ -328,7 +332,7 @@ void untold_put(const struct desk *desk, bool shows_sentences, struct access_sho
     free(rows);
 }
 
-/* ---- what staff have written ---- */
+/* ---- the notes that staff have written for the resident ---- */
 
 static bool is_untold(const struct concerned_row *row, const struct ticket_view *view, size_t i)
 {

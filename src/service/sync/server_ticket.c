@@ -1,5 +1,5 @@
-/* The question `ticket`. The answer has only what the slip's code or the bare number allows
- * (core/staff/bare_number.h). */
+/* Answers a kiosk's `ticket` query. The answer reveals only as much as the slip's code, or its
+ * number alone, allows (core/staff/bare_number.h). */
 #include <stdlib.h>
 
 #include "base/str.h"
@@ -25,7 +25,8 @@ static instant now_of(const struct handling *h)
     return h->server->env->wall(h->server->env->ctx);
 }
 
-/* After a scan, a kiosk asks for the slip's other dates by their numbers, which are not printed. */
+/* Returns whether `number` is another date of the slip that this kiosk scanned recently. The kiosk
+ * asks for those dates by their numbers, which are not printed. */
 static bool is_date_of_scanned_slip(struct handling *h, const char *number)
 {
     const struct link_session *session = h->session;
@@ -41,8 +42,8 @@ static bool is_date_of_scanned_slip(struct handling *h, const char *number)
     return false;
 }
 
-/* A kiosk tells by `ends_at` whether a booking is over, so it gets a time on the same side of now.
- */
+/* Writes only a ticket's state, without details. A booking gets a dummy `ends_at` in the past or
+ * the future, so that the kiosk can tell whether it is over without learning its time. */
 static void put_state(struct handling *h, const struct ticket_view *view, struct buf *out)
 {
     instant now = now_of(h);
@@ -95,8 +96,9 @@ static void put_facts(struct handling *h, const struct ticket_view *view, struct
     }
 }
 
-/* A kiosk has no content of other stations. Nor can it judge whether staff know of a request that
- * came from there or from a phone. */
+/* Appends the ticket's station, and whether staff are still unaware of the request. A kiosk has no
+ * content of other stations, and cannot judge that for a request from another station or a
+ * phone. */
 static void put_station(struct handling *h, const char *number, bool shows_details, struct buf *out)
 {
     struct public_ticket ticket;

@@ -7,8 +7,9 @@
 #include "core/content/catalogue/errands.h"
 #include "core/i18n/text.h"
 
-/* An errand that is shown. An office sorts its list by department, where residents do not look, so
- * its row is also listed in the topic of the common errand that it replaces or resembles. */
+/* An errand with its own topic and, in `also`, an optional second one. Offices group errands by
+ * department, where residents do not look, so an imported errand is also listed in the topic of the
+ * built-in errand that it replaces or resembles. */
 struct placed_errand {
     const struct page *page;
     struct errand_topic *own, *also;
@@ -109,7 +110,8 @@ static void place_errands(struct grouping *grouping, const struct catalogue *cat
     }
     qsort(grouping->confirmed, grouping->confirmed_len, sizeof(struct placed_errand *),
           compare_placed);
-    /* A replacement is the surer sign, so it comes first. */
+    /* Second topics are assigned by replacement first, because that is more reliable than a similar
+     * name. */
     for (int by_name = 0; by_name <= 1; by_name++) {
         for (size_t i = 0; i < catalogue->pages_len; i++) {
             struct errand_topic *topic = grouping->places[i].own;
@@ -134,7 +136,8 @@ static void add_errand(struct errand_topic *topic, const struct page *page)
     }
 }
 
-/* A topic gets no array, and so is left out, if all its errands are also listed elsewhere. */
+/* Fills each topic's array of errands, with the confirmed ones first. A topic gets no array, and so
+ * is left out, if all its errands are also listed elsewhere. */
 static void fill_topics(struct grouping *grouping, size_t len, struct arena *arena)
 {
     const struct placed_errand *places = grouping->places;

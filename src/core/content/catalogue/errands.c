@@ -31,7 +31,7 @@ day_number errands_count_date(day_number checked)
     return checked == day_of_date((struct date){2026, 11, 2}) ? 0 : checked;
 }
 
-/* ---- which are shown ---- */
+/* ---- which errands are shown ---- */
 
 const char *errands_shorten_name(const char *name, struct arena *arena)
 {
@@ -71,7 +71,8 @@ const char *errands_identify(const char *name, struct arena *arena)
     return errands_shorten_name(name[0] != '\0' ? name : whole, arena);
 }
 
-/* The pages were just allocated in the caller's arena, so they may still be changed. */
+/* Records that the errand `by` replaces `old`. Casting away const is safe, because the caller has
+ * just allocated the pages. */
 static void replace(const struct page *old, const struct page *by, struct arena *arena)
 {
     /* Errands that replace each other in a circle would all be hidden. */

@@ -11,7 +11,8 @@ struct id_entry {
     size_t at;
 };
 
-/* A copy of a catalogue may have been given another list, to which the index does not apply. */
+/* Identifies a list of objects. An index stores this to detect that a copied catalogue has another
+ * list, to which the index does not apply. */
 struct listed_objects {
     const void *first;
     size_t len, size, id_offset;

@@ -216,7 +216,8 @@ static const char *write_digits(const char *text, struct arena *arena)
     return arena_printf(arena, "%s%s", done, rest);
 }
 
-/* 5日 is not found in 15日, 15日 not in 2月15日, 周五 not in 每周五, and 15号 not in 15号楼. */
+/* Returns whether the match at `at` is a whole date, and not part of another expression. 5日 is not
+ * found in 15日, 15日 not in 2月15日, 周五 not in 每周五, and 15号 not in 15号楼. */
 static bool stands_alone(const char *text, const char *at, size_t len, struct spellings spellings)
 {
     bool is_part = (at > text && ascii_is_digit(at[-1]) && ascii_is_digit(at[0])) ||
@@ -244,7 +245,8 @@ static bool has_spelling(const char *text, struct spellings spellings, struct ar
     return false;
 }
 
-/* A weekday, or a day without its month, can only mean one that is near. */
+/* Returns whether the text names `day` by its weekday or without its month. Such words count only
+ * for days in the near future. */
 static bool names_near_day(const char *text, day_number day, day_number today, struct arena *arena)
 {
     enum { WITHOUT_MONTH_DAYS = 20 };
@@ -252,7 +254,8 @@ static bool names_near_day(const char *text, day_number day, day_number today, s
     const char *number = text_number(arena, date_of_day(day).day);
     const char *weekday = text_weekday(LANG_ZH, instant_of_day(day, 0));
     size_t bytes = 0;
-    (void)utf8_next(weekday, strlen(weekday), &bytes); /* 周 */
+    /* Measures the prefix 周, which is skipped below. */
+    (void)utf8_next(weekday, strlen(weekday), &bytes);
     struct date now = date_of_day(today), then = date_of_day(day);
     int months = (then.year - now.year) * 12 + then.month - now.month;
     const struct {
@@ -313,7 +316,7 @@ const char *notices_warn_of_later_day(const char *title, const char *body, day_n
     return NULL;
 }
 
-/* ---- what a reader is told ---- */
+/* ---- the wording that readers see ---- */
 
 bool notices_is_caution(const struct notice *notice)
 {

@@ -22,7 +22,7 @@ struct finder {
     struct arena *arena;
     const char *station;
     struct detail *details;
-    struct thing object; /* that is being read */
+    struct thing object; /* the object whose texts are being searched */
     bool reads_hours;
     const struct stale_detail *first, **end;
 };
@@ -57,7 +57,8 @@ static void add_phones(struct finder *finder, const json_t *was, const json_t *n
             continue;
         }
         add_detail(finder, old, json_word(now, keys[i]), false);
-        /* Neighbours leave out the area code, which has three digits if it begins with 01 or 02. */
+        /* Local texts often omit the area code, which has three digits if it begins with 01 or 02,
+         * and otherwise four. */
         if (old[0] == '0' && strlen(old) >= WITH_AREA_CODE_LEAST) {
             old += old[1] <= '2' ? 3 : 4;
             add_detail(finder, old + (*old == '-'), json_word(now, keys[i]), false);
@@ -65,7 +66,8 @@ static void add_phones(struct finder *finder, const json_t *was, const json_t *n
     }
 }
 
-/* Cuts off the floor, as texts often do: after the sign behind the house number, or at a comma. */
+/* Returns the address without the floor, as texts often write it. A Chinese address is cut after
+ * the character that follows the house number, and an English one at the first comma. */
 static const char *cut_address(const char *address, enum lang lang, struct arena *arena)
 {
     size_t len = strcspn(address, lang == LANG_ZH ? DIGITS : ","), sign = 0;
@@ -95,7 +97,8 @@ static void add_address(struct finder *finder, const json_t *was, const json_t *
     }
 }
 
-/* A station from older files has only the desk's hours on working days. */
+/* Returns the station's weekly hours. Older content has no `week`, so the desk's hours are then
+ * used for Monday to Friday. */
 static struct opening_week read_week(const json_t *station)
 {
     struct opening_week week = {0};
@@ -122,7 +125,8 @@ static const char *say_spans(const struct opening_day *day, int first, int n, st
     return words;
 }
 
-/* Unchanged hours are added too, so that hours which only some days lose get no replacement. */
+/* Records each old span of opening hours with its replacement. Unchanged spans are recorded too, so
+ * that a span which changes on only some days is ambiguous and is not replaced. */
 static void add_hours(struct finder *finder, const json_t *was, const json_t *now)
 {
     const struct opening_week before = read_week(was), after = read_week(now);
@@ -140,7 +144,8 @@ static void add_hours(struct finder *finder, const json_t *was, const json_t *no
     }
 }
 
-/* Returns false if the station has all its details still. */
+/* Lists the station's changed phone numbers, address and hours in `finder`. Returns false if none
+ * has changed. */
 static bool list_details(struct finder *finder, const json_t *before, const json_t *after)
 {
     const json_t *was = copy_object(before, "station", finder->station),
@@ -201,8 +206,8 @@ static size_t measure_words(const char *text, const char *start, const char *wor
     return isdigit((unsigned char)at[-1]) && isdigit((unsigned char)*at) ? 0 : (size_t)(at - start);
 }
 
-/* Returns the text with the new details, and notes it if it has an old one. The longest match
- * counts, because a new address may contain the old one. */
+/* Returns the text with old details replaced by new ones, and adds it to the finder's results if it
+ * had an old one. The longest match wins, because a new address may contain the old one. */
 static const char *mend_text(struct finder *finder, const char *text)
 {
     const char *done = "", *rest = text;
@@ -261,7 +266,8 @@ static void mend_value(struct finder *finder, json_t *value)
     }
 }
 
-/* The caller owns the result. Hours mean the station's only in an object that has none itself. */
+/* Returns a copy of the object with the new details, which the caller owns. Hours are replaced only
+ * in the station's objects that have no times of their own. */
 static json_t *mend_object(struct finder *finder, struct thing thing, const json_t *object)
 {
     json_t *mended = json_deep_copy(object);

@@ -13,8 +13,10 @@
 #define INSTALLED_DB "/var/lib/yizhan-hub/hub.db"
 
 struct hub_mark {
-    const char *path; /* NULL: this hub has none */
-    const char *db;   /* as an absolute path; NULL in the installed hub's mark, which is empty */
+    const char *path; /* the marker file that shows that this hub has run before, or NULL */
+    /* The database's absolute path, which the file holds. NULL for the installed hub, whose file is
+     * empty. */
+    const char *db;
 };
 
 static struct hub_mark find_mark(const char *db, const char *content, struct arena *arena)
@@ -54,7 +56,8 @@ enum status hub_mark_write(const char *db, const char *content)
     enum status status = OK;
     if (mark.path != NULL && !is_set(mark, &arena)) {
         status = file_replace(mark.path, text, strlen(text), 0644);
-        (void)chmod(mark.path, 0644); /* Root exports, and the hub's user reads. */
+        /* The hub's user must be able to read the file even if root wrote it. */
+        (void)chmod(mark.path, 0644);
     }
     arena_fini(&arena);
     return status;
@@ -63,7 +66,7 @@ enum status hub_mark_write(const char *db, const char *content)
 enum status hub_mark_check(const char *db, const char *content, char *why, size_t why_size)
 {
     struct stat info;
-    /* SQLite takes an empty file for a new database. */
+    /* An empty file counts as missing, because SQLite would open it as a new database. */
     if (location_is_url(db) || (stat(db, &info) == 0 ? info.st_size > 0 : errno == EACCES)) {
         return OK;
     }

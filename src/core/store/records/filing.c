@@ -37,14 +37,16 @@ static const char *read_pair(const json_t *pair, size_t at)
     return words != NULL ? words : "";
 }
 
-/* The content translates the filed words for as long as it still has them. */
+/* Returns the current bilingual text if its Chinese equals the words that were filed, and otherwise
+ * the filed words for both languages. */
 static struct text translate(const json_t *pair, struct text today)
 {
     const char *filed = read_pair(pair, 1);
     return str_equal(text_in(today, LANG_ZH), filed) ? today : (struct text){filed, filed};
 }
 
-/* An option such as “something else” leaves it to the next question to say what. */
+/* Returns whether the option is a catch-all such as "something else": its id is "other", or it
+ * brings up a text question. */
 static bool says_nothing(const struct request_kind *form, const struct field *field, const char *id)
 {
     for (const struct field *one = form->fields; one < form->fields + form->fields_len; one++) {
@@ -57,8 +59,9 @@ static bool says_nothing(const struct request_kind *form, const struct field *fi
     return str_equal(id, "other");
 }
 
-/* A report is headed by what was seen. The choice of another form counts only if that begins with
- * it, and needs the form's name beside it. */
+/* Returns a heading made from the request's first choice, or an empty text. A report that others
+ * can join is headed by the choice alone, unless that is very short. Other forms use the choice
+ * only if it is their first question, and add the form's name. */
 static struct text name_choice(const struct request_kind *form, const json_t *filing,
                                struct arena *arena)
 {

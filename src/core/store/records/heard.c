@@ -3,7 +3,8 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 
-/* A row with news is listed until this time. */
+/* A time in the far future. As `listed_until`, it keeps a ticket listed until its holder is told
+ * the news. */
 static const instant for_good = INT64_C(1) << 40;
 
 struct heard heard_take(struct query *row, int first)
@@ -93,7 +94,8 @@ void heard_follow(struct store *store, const char *ticket, struct heard *heard,
     if (str_equal(former, latest)) {
         return;
     }
-    /* A call or a look may be recorded late, and counts for the terms of its time. */
+    /* Keep the old terms. A phone call or a viewing may be recorded late, and then counts for the
+     * terms that held at its time. */
     db_run(store->db,
            "INSERT INTO former_terms(ticket, ended_at, terms) VALUES(?1, ?2, ?3)"
            " ON CONFLICT DO NOTHING",

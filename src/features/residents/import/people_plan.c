@@ -20,24 +20,26 @@
 #include "features/residents/merged.h"
 #include "features/residents/quick_copy.h"
 
-/* Somebody of the file, or of the register. */
+/* A person, either from the imported file or from the register of residents. */
 struct one {
     const struct estate *estate;
     int32_t building;
     struct person_details details;
-    const char *household;       /* NULL: not known yet */
-    const struct sheet_row *row; /* of the file: the last that has them */
+    const char *household; /* NULL: not known yet */
+    /* for a person from the file: the last row that lists the person */
+    const struct sheet_row *row;
     int name_column;
     const char *doubt;
-    const struct person *person; /* of the register */
+    const struct person *person; /* set only for a person from the register */
     uint64_t name_hash;
-    bool is_unsure;         /* several could be meant */
-    bool has_duplicates;    /* and the register has those behind one door */
-    struct one *match;      /* the same in the other */
-    const struct one *twin; /* an earlier row that only its phone tells apart */
+    bool is_unsure;         /* several people match equally well */
+    bool has_duplicates;    /* those equal matches are registered at the same door */
+    struct one *match;      /* the same person in the register or the file, or NULL */
+    const struct one *twin; /* an earlier row that differs only in its phone number */
 };
 
-/* The tables find people by the keys below, so that no row is compared with everybody. */
+/* The state of one import. Its hash tables find people by key, so that no row is compared with
+ * everybody. */
 struct planner {
     struct import *import;
     struct one *file;
@@ -70,7 +72,8 @@ static uint64_t room_key(const struct one *one, const char *room)
     return hash_part(building_key(one->estate, one->building), room);
 }
 
-/* Adds the keys under which a row looks for the resident, or the resident is found. */
+/* Adds the person to the lookup by name and building, by name and birth date, and by name and
+ * phone. */
 static void add_identity(struct lookup *lookup, struct one *one)
 {
     lookup_add(lookup, namesake_key(one), one);
@@ -87,7 +90,8 @@ static void add_identity(struct lookup *lookup, struct one *one)
 static void add_details(struct import *import, struct person_details *to,
                         const struct person_details *more)
 {
-    const char *name = to->name; /* A table may spell it otherwise. */
+    /* The stored name is kept, as the file may spell it differently. */
+    const char *name = to->name;
     details_add(to, more, import->arena);
     to->name = name;
     to->unit = more->unit[0] != '\0' ? more->unit : to->unit;
@@ -111,7 +115,7 @@ static bool agree(const char *a, const char *b)
     return a[0] == '\0' || b[0] == '\0' || str_equal(a, b);
 }
 
-/* One may lack the day, or all of it. */
+/* Returns whether two birth dates are compatible. Either may lack the day, or be empty. */
 static bool births_agree(const struct one *a, const struct one *b)
 {
     return str_starts(a->details.born, b->details.born) ||
@@ -128,14 +132,16 @@ static bool share(const char *a, const char *b)
     return a[0] != '\0' && str_equal(a, b);
 }
 
-/* Another date of birth puts the old one right only where more than a building is the same. */
+/* Returns whether these are the same person even if the birth dates differ: the name and the door
+ * are equal, and there is a room number or a shared phone. */
 static bool is_corrected(const struct one *a, const struct one *b)
 {
     return is_at_door(a, b) &&
            (a->details.room[0] != '\0' || share(a->details.phone, b->details.phone));
 }
 
-/* One of the two does not say which door. */
+/* Returns whether the two have the same name and building, and no conflicting door or birth date.
+ * Either may lack the door. */
 static bool is_in_building(const struct one *a, const struct one *b)
 {
     return shares_building(a, b) && person_name_equal(a->details.name, b->details.name) &&
@@ -153,7 +159,7 @@ static bool has_moved(const struct one *a, const struct one *b)
 
 enum { FOR_SPELLING = 1, FOR_LIVING = 2, FOR_PHONE = 4, FOR_BIRTH = 8 };
 
-/* What speaks for `other` among namesakes. */
+/* Returns a score for how well `other` matches `one`, to choose among people with the same name. */
 static int weigh(const struct one *one, const struct one *other)
 {
     return FOR_BIRTH *
@@ -163,16 +169,17 @@ static int weigh(const struct one *one, const struct one *other)
            FOR_LIVING * (other->person == NULL || !person_has_ended(other->person));
 }
 
-/* The surest first. */
+/* The tests by which two entries are the same person, the most reliable first. */
 static const struct likeness {
     bool (*holds)(const struct one *, const struct one *);
-    int least; /* of weigh */
+    int least; /* the lowest score from weigh() that is accepted */
 } likenesses[] = {{is_alike_at_door, FOR_PHONE}, {is_alike_at_door, 0},
                   {is_in_building, FOR_PHONE},   {is_corrected, 0},
                   {is_in_building, 0},           {has_moved, 0}};
 enum { LIKENESSES = sizeof likenesses / sizeof likenesses[0] };
 
-/* Among those who are not taken, and not of its sheet. NULL: none, or two as likely. */
+/* Returns the best match for `one` among the people who are still unmatched and not from the same
+ * sheet. Returns NULL if there is none, or if two are equally likely. */
 static struct one *find_like(struct one *one, const struct lookup *among,
                              const struct likeness *likeness)
 {
@@ -229,7 +236,8 @@ static void tell_differences(const struct one *first, const struct one *later)
     }
 }
 
-/* Only the latest row with that name and birth, or name and phone, is compared. */
+/* Adds a remark if the file seems to list this person at another address too. Only the latest row
+ * with the same name and birth date, or name and phone, is compared. */
 static void tell_two_doors(struct planner *p, struct one *one)
 {
     const char *marks[] = {one->details.born, one->details.phone};
@@ -255,7 +263,8 @@ static void tell_twice(const struct one *one, const struct one *first)
         IF(import, MSG_CELL_TWICE, text_number(import->arena, (int64_t)first->row->row + 1)));
 }
 
-/* A person who is listed on several sheets becomes one resident. */
+/* Adds a listed person to `p->file`. A person who is listed on several sheets is merged into one
+ * entry. */
 static void add_to_file(struct planner *p, struct one one)
 {
     struct import *import = p->import;
@@ -289,7 +298,8 @@ static void add_to_file(struct planner *p, struct one one)
     }
 }
 
-/* Those without a door come last, when all are there who could be meant. */
+/* Adds all listed people to `p->file`. Those without a room number come last, so that all their
+ * possible matches are already there. */
 static void merge_listed(struct planner *p, const struct listed_person *listed, size_t n)
 {
     for (size_t k = 0; k < 2 * n && !import_gives_up(p->import); k++) {
@@ -335,7 +345,8 @@ static void add_gone(struct planner *p, struct person *person, uint64_t building
     }
 }
 
-/* Releases before 0.9 dropped the marks of an entry when it was corrected. */
+/* Returns whether the resident's entry was corrected without keeping the marks (short hashes) of
+ * its first version, as releases before 0.9 did. */
 static bool has_lost_marks(const struct planner *p, const struct person *person)
 {
     bool has_first = false;
@@ -347,7 +358,8 @@ static bool has_lost_marks(const struct planner *p, const struct person *person)
                                 person->op, person->id) != 0;
 }
 
-/* A resident who lacks some marks is also found by the building alone. */
+/* Indexes an erased resident who moved away or died, by the marks (short hashes) that were kept. If
+ * some marks are lost, the resident is also indexed by building alone. */
 static void note_gone(struct planner *p, const struct one *one)
 {
     uint64_t building = building_key(one->estate, one->building);
@@ -441,7 +453,8 @@ static bool had_name(const struct planner *p, const struct one *one, const struc
     return had;
 }
 
-/* The names differ in one character, or the days of birth are the same. */
+/* Returns whether the row may be this resident with a misspelt name. The names differ in one
+ * character, or the days of birth are the same. */
 static bool may_be_misspelt(const struct planner *p, const struct one *one,
                             const struct one *resident)
 {
@@ -456,7 +469,7 @@ static bool may_be_misspelt(const struct planner *p, const struct one *one,
             str_equal(one->details.born, resident->details.born));
 }
 
-/* Returns a resident behind the row's door whom no row means so far, and of whom this holds. */
+/* Returns a still unmatched resident at the row's door for whom `holds` is true, or NULL. */
 static struct one *find_at_door(const struct planner *p, const struct one *one,
                                 bool (*holds)(const struct planner *, const struct one *,
                                               const struct one *))
@@ -481,8 +494,9 @@ static const struct lookup_link *next_renamed(const struct planner *p, const str
                        at);
 }
 
-/* Returns a resident who was once listed like the row, and has moved away or died since. A mark is
- * too short to change a living resident's entry by it, so that is left to staff as a doubt. */
+/* Returns a resident whose former details match the row and who has since moved away or died, or
+ * NULL. Former details are kept only as short hashes, which are too unreliable to match a current
+ * resident. */
 static struct one *find_ended(const struct planner *p, const struct one *one)
 {
     for (const struct lookup_link *at = NULL; (at = next_renamed(p, one, at)) != NULL;) {
@@ -495,7 +509,8 @@ static struct one *find_ended(const struct planner *p, const struct one *one)
     return NULL;
 }
 
-/* Twins are two people only if the register already has both. */
+/* Matches the file's people with the register's. Two rows that differ only in the phone number are
+ * reported as a duplicate, unless the register has both people. */
 static void match(struct planner *p)
 {
     for (size_t i = 0; i < LIKENESSES + 2; i++) {
@@ -518,7 +533,8 @@ static void match(struct planner *p)
     }
 }
 
-/* From now on `one` is all that will be known of them. */
+/* Merges the matched resident's stored details into `one`, which then holds the details to be
+ * saved. */
 static void complete(struct import *import, struct one *one)
 {
     const struct one *was = one->match;
@@ -531,7 +547,8 @@ static void complete(struct import *import, struct one *one)
     one->household = is_at_door(one, was) ? was->household : NULL;
 }
 
-/* A resident whom the file lists counts at the door that the file gives. */
+/* Returns the id of the household at this person's door, creating one if there is none. A resident
+ * whom the file lists counts at the file's address, not at the stored one. */
 static const char *find_household(struct planner *p, struct one *one)
 {
     uint64_t key = room_key(one, one->details.room);
@@ -562,7 +579,8 @@ static const char *address_words(struct planner *p, const struct one *one)
                         door[0] != '\0' ? " " : "", door);
 }
 
-/* Of somebody new, all that is known; "": nothing changes. */
+/* Returns a description of the changes to a resident, or "" if there are none. For a new resident
+ * it lists all details. */
 static const char *changes_of(struct planner *p, const struct one *one)
 {
     const struct catalogue *catalogue = p->import->catalogue;
@@ -594,7 +612,7 @@ static const char *changes_of(struct planner *p, const struct one *one)
     return arena_strdup(p->import->arena, text);
 }
 
-/* Why staff should check this row before the others; NULL: it only adds something. */
+/* Returns the reason why staff should check this row, or NULL if the row only adds information. */
 static const char *doubt_of(struct planner *p, const struct one *one)
 {
     const struct one *was = one->match;
@@ -629,7 +647,7 @@ static const char *doubt_of(struct planner *p, const struct one *one)
     return NULL;
 }
 
-/* Says so, and returns true, if the row is a resident who moved away or died, or a duplicate
+/* Adds a remark and returns true if the row is a resident who moved away or died, or a duplicate
  * that staff have merged. */
 static bool tell_if_gone(struct planner *p, const struct one *one)
 {

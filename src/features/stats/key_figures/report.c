@@ -118,8 +118,8 @@ static bool count_alike(const struct figure *a, const struct figure *b)
                      str_equal(a->name.zh, b->name.zh) && str_equal(a->unit.zh, b->unit.zh);
 }
 
-/* Each station has its own copy of a form, with ids of its own. So two forms are alike if they
- * print the same lines and count them in the same way. */
+/* Returns whether two stations' report forms print the same lines and count them in the same way.
+ * Ids cannot be compared, because each station has its own copy of a form. */
 static bool are_alike(const struct making *making, const struct key_row *one,
                       const struct key_row *other)
 {
@@ -144,8 +144,9 @@ struct line_total {
     bool has_gap;
 };
 
-/* A station that had not begun adds nothing to the events of a period. Any other unknown number
- * makes the total unknown. The rows are freed after each station, as a street's year has many. */
+/* Writes one station's numbers into the form's lines, and adds them to the totals. An unknown
+ * number makes the total unknown, unless it counts events of a period before the station began. The
+ * records are freed after each station, because a year of all stations needs much memory. */
 static void count_station(struct making *making, const struct group *group, size_t index,
                           struct line_total *lines, size_t n)
 {

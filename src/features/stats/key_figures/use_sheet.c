@@ -17,7 +17,8 @@ static struct paper_table *begin_table(struct making *making, const enum msg *he
     return table;
 }
 
-/* `name` may be NULL. A negative number is unknown. */
+/* Adds a row with the station, `name` unless it is NULL, and the numbers. A negative number is
+ * shown as unknown. */
 static void put_row(struct making *making, struct paper_table *table, const struct use_station *use,
                     const char *name, const int64_t *numbers)
 {
@@ -49,7 +50,7 @@ static void put_kiosks(struct making *making, const struct use_station *all, siz
     making_note(making, MT(making, MSG_USE_NOTE));
 }
 
-/* Adds no table if it would be empty. */
+/* Adds the table of forms or of opened items, unless it would be empty. */
 static void put_things(struct making *making, const struct use_station *all, size_t n,
                        bool are_forms)
 {

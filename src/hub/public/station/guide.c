@@ -16,7 +16,8 @@ enum { LANDLINE_DIGITS_LEAST = 7, PHONE_DIGITS_MOST = 12, MOBILE_DIGITS = 11, HO
 
 /* ---- phone numbers in text ---- */
 
-/* A short number such as 120 may be a price, so only shapes that are never amounts count. */
+/* Returns whether the digits look like a landline, a mobile number or a 123xx hotline. Short
+ * numbers such as 120 do not count, because they may be prices. */
 static bool is_phone_number(const char *text, size_t len)
 {
     size_t digits = 0;
@@ -269,7 +270,7 @@ void station_put_guide(struct station_visit *page, const struct page *guide)
         put_grids(page);
     }
     for (size_t i = 0; i < guide->sections_len; i++) {
-        /* A kiosk's code for one section leads here. */
+        /* The QR code that a kiosk shows for one section links to this anchor. */
         html_write(&page->visit.html, "<div id=\"part-%s\">",
                    text_number(page->visit.html.arena, (int64_t)i + 1));
         put_section(page, &guide->sections[i]);

@@ -45,7 +45,8 @@ const char *station_path_of(const struct station_visit *page, enum content_kind 
     return STATION_PATH(page, "services/%s/%s", content_kind_word(kind), id);
 }
 
-/* The search's own list of items decides what is public. NULL: it has no such item. */
+/* Returns the search item with this kind and id, or NULL. Only objects among these items are
+ * public. */
 static const struct search_item *find_item(const struct search_item *items, size_t n, int kind,
                                            const char *id)
 {
@@ -63,7 +64,7 @@ static const struct search_item *list_items(const struct station_visit *page, si
     return search_items(html->arena, page->catalogue, page->visit.station->id, html->lang, n);
 }
 
-/* The further lines of an item's texts are only for the search. */
+/* Returns the text's first line. An item's further lines are only there to be searched. */
 static const char *first_line(const struct station_visit *page, const char *text)
 {
     return arena_strndup(page->visit.html.arena, text, strcspn(text, "\n"));
@@ -128,7 +129,8 @@ static void put_group(struct station_visit *page, struct text name,
     }
 }
 
-/* A form that a phone cannot file is listed only where its `also_in` puts it. */
+/* Returns whether the item is listed in this category. A form that a phone cannot file is listed
+ * only where its `also_in` puts it. */
 static bool is_under(const struct station_visit *page, const struct groupable *thing,
                      const struct category *category)
 {
@@ -210,7 +212,7 @@ static bool is_listed(const struct station_visit *page, const struct listed_hit 
     return false;
 }
 
-/* The row of a hit has no path if phones have no page for it. */
+/* Returns the row for a search result. Its path is NULL if phones have no page for the item. */
 static struct station_row make_item_row(const struct station_visit *page,
                                         const struct search_item *item)
 {
@@ -251,8 +253,8 @@ static struct station_row make_function_row(const struct station_visit *page,
                                 .title = SAY(page, pages[function].title)};
 }
 
-/* The one way to ask is a message that begins with the search's words, or else the station's
- * number. */
+/* Writes the notice that nothing was found, with one button: a message to staff that begins with
+ * the search's words or, without such a form, a call to the station. */
 static void put_nothing(struct station_visit *page, const char *typed)
 {
     struct html *html = &page->visit.html;
@@ -335,7 +337,8 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
     station_end_rows(page);
 }
 
-/* The help is shown also to a visitor who has searched too often. */
+/* Shows crisis help for a search that suggests a crisis. The rate limit withholds only the search
+ * results, never the help. */
 static enum route_next show_crisis(struct station_visit *page, const char *typed,
                                    enum crisis crisis)
 {
@@ -364,8 +367,9 @@ static void put_errands(struct station_visit *page)
     }
 }
 
-/* The form is posted, so that a crisis reaches neither the browser's history nor a proxy's log. Any
- * other search goes on to an address of its own, to which Back can return. */
+/* Shows the list of services, or the results of a search. The search is posted, so that words about
+ * a crisis reach neither the browser's history nor a proxy's log. Other searches are redirected to
+ * a URL, so that Back works. */
 static enum route_next show_list(struct station_visit *page)
 {
     struct public_visit *visit = &page->visit;

@@ -33,7 +33,8 @@ void ticket_begin_fold(struct html *html, const char *icon, enum msg title, stru
                markup_icon_as(html, "down", "i caret"));
 }
 
-/* The visitor is asked to bookmark the address with `new`, and opens it again much later. */
+/* Returns whether the page confirms a ticket that was just made. `new` in the URL counts only for
+ * an hour, because visitors bookmark that URL. */
 static bool is_new(const struct ticket_work *work)
 {
     instant now = work->visit.html.now;
@@ -42,7 +43,8 @@ static bool is_new(const struct ticket_work *work)
            now < work->ticket.view.created_at + HOUR_S && public_ticket_is_open(&work->ticket, now);
 }
 
-/* Returns the words for a change that leaves no event on this date, or MSG_COUNT. */
+/* Returns the confirmation for the action `did` if it is the ticket's latest change by phone, or
+ * else MSG_COUNT. These changes leave no event in this ticket's history. */
 static enum msg find_change(const struct ticket_work *work, const char *did)
 {
     const struct html *html = &work->visit.html;
@@ -61,14 +63,16 @@ static enum msg find_change(const struct ticket_work *work, const char *did)
                                                       : words;
 }
 
-/* Anybody can write `did` into an address, so the ticket must bear it out. */
+/* Returns the message that confirms the visitor's last action, or NULL. The URL's `did` names the
+ * action, but anybody can edit a URL, so it is checked against the ticket. */
 static const char *find_news(const struct ticket_work *work)
 {
     const struct html *html = &work->visit.html;
     const struct ticket_view *view = &work->ticket.view;
     const char *did = route_query(work->visit.call, "did");
     size_t n = view->events_len;
-    /* Her words are added after a reopening, which is the news. */
+    /* A reopening with a comment makes two events. The page confirms the reopening, not the
+     * comment. */
     if (n > 1 && op_kind_parse(did) == OP_ADD_WORDS &&
         op_kind_parse(view->events[n - 2].kind) == OP_REOPEN &&
         view->events[n - 1].at - view->events[n - 2].at <= 1) {
@@ -166,7 +170,8 @@ static const struct slip_date *find_other_date(const struct ticket_work *work)
     return next != NULL && !str_equal(next->ticket, work->ticket.view.ticket) ? next : NULL;
 }
 
-/* A screenshot may show this line alone, and must then say if she has no place. */
+/* Returns the line with the ticket's date. With `is_alone`, it also gives the status of a booking
+ * without a place, because a screenshot may show only this line. */
 static const char *say_date(const struct ticket_work *work, bool is_alone)
 {
     const struct html *html = &work->visit.html;
@@ -197,7 +202,8 @@ static const char *say_date(const struct ticket_work *work, bool is_alone)
     return more != NULL ? arena_printf(html->arena, "%s · %s", date, more) : date;
 }
 
-/* A visitor who booked by phone has no slip, and checks in with this code. */
+/* Returns whether this is a valid, open booking. Its QR code is then shown unfolded, because a
+ * visitor who booked by phone needs it to check in. */
 static bool needs_code(const struct ticket_work *work, const struct ticket_description *told)
 {
     return !work->ticket.view.is_request && told->is_open && told->tone == TICKET_GOOD;
@@ -230,7 +236,8 @@ static void put_calendar(struct ticket_work *work)
     }
 }
 
-/* The catalogue gives a neutral name where the real one is confidential. */
+/* Returns the subtitle: the ticket's number and, for a holder of its code, its name. The catalogue
+ * gives a neutral name where the real one is confidential. */
 static struct markup make_subtitle(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
@@ -245,7 +252,8 @@ static struct markup make_subtitle(struct ticket_work *work)
                              text_in(name, html->lang), number);
 }
 
-/* A screenshot of the first screen has the title, the date and the whole code. */
+/* Writes the card with the date and the QR code. It is compact, so that one screenshot holds the
+ * title, the date and the whole code. */
 static void put_receipt(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
@@ -263,7 +271,7 @@ static bool may_keep(const struct ticket_work *work)
 
 static unsigned find_untold(const struct ticket_work *work);
 
-/* The holder has something to read or to answer. */
+/* Returns whether the ticket's holder has news to read or a question to answer. */
 static bool needs_holder(const struct ticket_work *work)
 {
     const struct ticket_view *view = &work->ticket.view;
@@ -272,8 +280,9 @@ static bool needs_holder(const struct ticket_work *work)
                              : view->is_offered);
 }
 
-/* Tickets that need her are first. Then come bookings and visits, the earliest on top. Open
- * requests follow, and then all that is over, each with the latest on top. */
+/* Returns the ticket's sort key, lowest first. Tickets that need the holder's attention come first,
+ * then coming bookings and visits by time, then open requests and finally finished tickets, both
+ * newest first. */
 static int64_t rank_ticket(const struct ticket_work *work)
 {
     const int64_t band = INT64_C(1) << 40; /* is more than any instant */
@@ -377,7 +386,8 @@ static bool follows_form(const struct ticket_work *work)
            str_equal(route_query(visit->call, "did"), op_kind_word(OP_ADD_WORDS));
 }
 
-/* That nobody has taken a request yet is no news to the resident who has just sent it. */
+/* Returns the page's heading, which is usually the ticket's state. For the first hour an untaken
+ * request is headed "received", since nobody expects it to be taken yet. */
 static const char *choose_heading(const struct ticket_work *work,
                                   const struct ticket_description *told)
 {
@@ -394,7 +404,8 @@ static const char *choose_heading(const struct ticket_work *work,
                                                     : told->state;
 }
 
-/* Returns NULL unless the page has a box for her words. */
+/* Returns the script that offers crisis help while the resident types, or NULL if the page has no
+ * text box that needs it. */
 static const char *choose_script(struct ticket_work *work)
 {
     struct ticket_move words = ticket_describe_move(&work->reading, OP_ADD_WORDS);
@@ -439,7 +450,8 @@ enum route_next ticket_write_page(struct ticket_work *work, int status)
         ticket_put_warnings(work);
     }
     put_news(work);
-    /* On the day, she opens the page to check in. */
+    /* The code comes first on a confirmation, and on the day of the booking, when the visitor needs
+     * it to check in. */
     bool is_code_first = work->is_confirmation ||
                          (has_code && needs_code(work, told) && work->error == NULL &&
                           day_of_instant(work->ticket.view.starts_at) == day_of_instant(html->now));

@@ -13,7 +13,8 @@
 
 enum { FORBIDDEN = 403, UNAVAILABLE = 503, TYPED_SIZE = 256 };
 
-/* A backup holds the records of every station. */
+/* Returns whether the member may download the backup. It holds the records of every station, so the
+ * member must administer all of them. */
 bool admin_may_download(struct store *store, const struct member *member)
 {
     const struct catalogue *catalogue = store_catalogue(store);
@@ -30,7 +31,8 @@ static bool require_right(struct turn *turn)
     return admin_require_badge_login(turn);
 }
 
-/* Returns the open file, or -1 unless the present recovery code opens it and was typed back. */
+/* Opens the backup copy and returns its descriptor. Returns -1 unless the copy is sealed to the
+ * current recovery code and a manager has confirmed that code by typing it. */
 static int open_copy(struct store *store, struct backup_copy *copy)
 {
     char lock[BACKUP_ID_SIZE];
@@ -90,7 +92,7 @@ enum counter_next admin_show_backup(struct turn *turn)
     return require_right(turn) ? show(turn, NULL) : COUNTER_ANSWERS;
 }
 
-/* ---- the recovery code; job->said has the name of its lock ---- */
+/* ---- confirming the recovery code; job->said holds the name of its public key ---- */
 
 static void note_code(struct counter_job *job, struct store *store)
 {
@@ -131,7 +133,8 @@ static enum counter_next take_code(struct turn *turn)
 /* ---- the download, which is recorded before it is sent ---- */
 
 struct download {
-    struct job_addition addition; /* first, so that one leads to the other */
+    /* must be first, so that its pointer can be cast to the download */
+    struct job_addition addition;
     struct backup_copy copy;
     int fd;
 };

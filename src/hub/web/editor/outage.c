@@ -63,7 +63,8 @@ static const char *take_estate(const char **text, const struct catalogue *catalo
     return NULL;
 }
 
-/* Estates and buildings are translated, and all else stays as it was typed. */
+/* Returns the place for the English notice. Names of estates and building numbers are translated,
+ * and the rest stays as typed. */
 static const char *translate_place(const struct sheet *sheet, const char *place)
 {
     const char *english = "", *space = "";
@@ -107,7 +108,8 @@ static const char *say_title(const struct sheet *sheet, const struct outage *out
                : text_fmt(arena, lang, MSG_OUTAGE_TEXT_TITLE, what, date, hours);
 }
 
-/* The caller owns the result, which has the texts by the paths of their fields. */
+/* Returns the notice's title and body in both languages, keyed by their form fields' paths. The
+ * caller owns the result. */
 static json_t *make_texts(const struct sheet *sheet, const struct outage *outage)
 {
     json_t *texts = json_object();
@@ -130,8 +132,8 @@ static const char *write_time(const struct sheet *sheet, int32_t second)
     return arena_printf(sheet->arena, "%02d:%02d", second / HOUR_S, second % HOUR_S / MINUTE_S);
 }
 
-/* Staff can also change the texts at a kiosk or in a file. The facts then no longer count, because
- * a correction would overwrite those words. */
+/* Returns a checksum of the notice's texts. If staff edit the texts elsewhere, it no longer
+ * matches, and the stored outage facts are ignored so that they do not overwrite the edit. */
 static const char *sum_texts(const struct sheet *sheet, const json_t *notice)
 {
     uint64_t sum = HASH_BEGIN;
@@ -261,7 +263,8 @@ static void put_field(struct sheet *sheet, struct html *html, const char *path, 
     html_write(html, "</div>");
 }
 
-/* The keys' own fields are hidden, so their problems are repeated here once the rest is right. */
+/* Shows the first problem if it concerns one of the notice's ordinary fields, which are hidden
+ * while an outage is chosen. */
 static void put_hidden_problems(struct sheet *sheet, struct html *html)
 {
     if (sheet->problems_len > 0 && !str_starts(sheet->problems[0].path, SHEET_OUTAGE)) {

@@ -40,7 +40,8 @@ static const struct section *find_section(const struct editor_place *place)
     return section_of_kind(&sections, place->kind);
 }
 
-/* The form of a new object is told apart from others by its tab. */
+/* Returns whether the form's address carries a tab id, which keeps apart the drafts of several new
+ * objects. */
 static bool has_tab(const struct editor_place *place)
 {
     return place->page != EDITOR_EDIT && place->kind != CONTENT_LOOK;
@@ -74,8 +75,9 @@ static const struct studio *find_studio(const struct editor_place *place)
     return place->ready_made != NULL ? place->ready_made->trial : place->sitting->studio;
 }
 
-/* The days and hours of a ready-made event are the example's, so the form asks for them anew.
- * The booking rules that depend on them are derived as for a new event. */
+/* Clears the days and hours that a ready-made event took from its template, so that the form asks
+ * for them. The booking rules that depend on them are cleared too, to be derived as for a new
+ * event. */
 static void forget_times(struct sheet *sheet)
 {
     const char *name = NULL;
@@ -117,7 +119,8 @@ static json_t *get_original(const struct editor_place *place, const struct shape
     return object != NULL ? object : json_object();
 }
 
-/* `sent` has the fields as a browser sends them, or is "" for a form that is opened afresh. */
+/* Builds the form's state. `sent` has the fields as a browser sends them, or is "" for a form that
+ * is opened afresh. */
 static struct sheet *open_sheet(const struct editor_place *place, const char *sent)
 {
     struct turn *turn = place->turn;
@@ -182,7 +185,8 @@ static void catch_up(const struct editor_place *place, struct sheet *sheet)
     }
 }
 
-/* The caller owns *object, to which the change refers. */
+/* Reads the form into a change for the studio. The change points to *object, which the caller must
+ * release. */
 static struct object_change read_change(const struct editor_place *place, struct sheet *sheet,
                                         json_t **object)
 {
@@ -208,13 +212,15 @@ static struct object_change read_change(const struct editor_place *place, struct
     return change;
 }
 
-/* A form that only staff fill in has no page and no tile at the kiosk. */
+/* Returns whether the edited request form is for staff only, and so has no page or tile at the
+ * kiosk. */
 static bool is_for_staff(const struct sheet *sheet)
 {
     return json_is_true(json_object_get(sheet->seen, "for_staff"));
 }
 
-/* A file may have a subject without words, but no search finds it. */
+/* Returns whether the object is a search subject without any words. A content file may have one,
+ * but no search would find it, so the form refuses it. */
 static bool lacks_words(const struct sheet *sheet, const json_t *object)
 {
     static const char *const keys[] = {"zh", "en", "offered_as", "hints", "pairs"};
@@ -285,7 +291,8 @@ static void put_reach(const struct editor_place *place, struct sheet *sheet, str
     }
 }
 
-/* The button names the station, and follows the tick for all stations. */
+/* Returns the button that posts a notice. For a member who can choose stations, its label names the
+ * station, and changes with the checkbox for all stations. */
 static struct markup make_post_button(const struct editor_place *place, const struct sheet *sheet,
                                       struct html *html)
 {
@@ -328,7 +335,7 @@ static struct markup make_buttons(const struct editor_place *place, const struct
     return html_format(html, "%s%s", markup_button(html, save), markup_button(html, publish));
 }
 
-/* Says what the kiosk makes of this kind of object, where no single field would. */
+/* Writes the general note about this kind of object, if there is one. */
 static void put_notes(const struct sheet *sheet, struct html *html)
 {
     const char *note = text_word(html->lang, "editor_note", content_kind_word(sheet->kind));
@@ -347,7 +354,8 @@ static void put_week(const struct sheet *sheet, struct html *html)
                sheet->station, html_say(html, MSG_HOURS_TITLE));
 }
 
-/* A manager who enters her station's own details looks for its estates here too. */
+/* Writes the station's housing estates with links to edit them, because managers look for them on
+ * the station's form. */
 static void put_estates(const struct sheet *sheet, struct html *html)
 {
     json_t *estates = copy_list(objects_content(sheet->studio), "estate");
@@ -455,7 +463,7 @@ static void put_form(const struct editor_place *place, struct sheet *sheet, stru
                make_buttons(place, sheet, html, false));
 }
 
-/* A problem that has no field to be shown beside is shown here. */
+/* Writes the "not saved" notice, with the problems that were not shown beside a field. */
 static void put_summary(const struct sheet *sheet, struct html *html)
 {
     size_t mark = html_mark(html);
@@ -472,7 +480,8 @@ static void put_summary(const struct sheet *sheet, struct html *html)
                                         .more = ATTRIBUTES(" id=\"problems\"")});
 }
 
-/* The saved-draft notice is for somebody who returns to a form, and not for a press of a button. */
+/* Writes the notices above the form. The one about a saved draft is shown only on returning to the
+ * form, and not after a button was pressed. */
 static void put_notices(const struct sheet *sheet, struct html *html, const struct web_draft *draft)
 {
     const char *checked = turn_query(sheet->turn, CHECKED);
@@ -486,7 +495,9 @@ static void put_notices(const struct sheet *sheet, struct html *html, const stru
     } else if (checked == NULL && turn_query(sheet->turn, "focus") == NULL) {
         draft_put_notice(html, draft);
     } else if (checked != NULL && sheet->kind == CONTENT_NOTICE) {
-        html_outcome(html, "warn", html_say(html, MSG_LIVE_HOME_WAITS)); /* Enter only checks. */
+        /* Pressing Enter only checks the form, so the page says that the notice is not posted
+         * yet. */
+        html_outcome(html, "warn", html_say(html, MSG_LIVE_HOME_WAITS));
     }
     for (size_t i = 0; i < sheet->warnings_len; i++) {
         html_notice(html, "warn",
@@ -559,7 +570,8 @@ static enum counter_next put_page(const struct editor_place *place, struct sheet
     struct html html;
     turn->query = strchr(draft->link, '?');
     frame_begin(turn, &html, place_kind_title(place), "editing");
-    /* The notices above the form depend on which problems it has shown. */
+    /* The form is rendered first, because the notices above it list the problems that it did not
+     * show. */
     size_t mark = html_mark(&html);
     put_form(place, sheet, &html, *draft);
     struct markup form = html_cut(&html, mark);
@@ -668,7 +680,8 @@ enum counter_next editor_follow_form(const struct editor_place *place)
 
 enum saving { SAVING_REFUSED, SAVING_WARNED, SAVING_UNCHANGED, SAVING_DONE };
 
-/* A warning stops the saving once, unless the page that was sent has shown it. */
+/* Returns whether the form has a warning that the submitted page did not show. Such a warning stops
+ * the saving once. */
 static bool has_new_warning(const struct editor_place *place, const struct sheet *sheet)
 {
     const char *shown = form_take_pasted(place->turn->request->form, WARNED, false, sheet->arena);
@@ -696,14 +709,15 @@ static struct object_sentences list_known(const struct editor_place *place,
     for (size_t i = 0; i < sheet->warnings_len; i++) {
         known[n++] = sheet->warnings[i].text;
     }
-    /* Her button has said that the notice is for all stations. */
+    /* The button's label has already told the member that the notice is for all stations. */
     if (station_choice_is_offered(store_catalogue(sheet->store), &place->turn->member)) {
         known[n++] = text_get(sheet->lang, MSG_SHARED_OTHERS_CHANGE_LINE);
     }
     return (struct object_sentences){known, n};
 }
 
-/* `id` gets the id of the object. */
+/* Checks the form and, if nothing prevents it, puts its object into the draft. Sets *id to the
+ * object's id. */
 static enum saving put_object(const struct editor_place *place, struct sheet *sheet,
                               const char **id)
 {
@@ -728,7 +742,7 @@ static enum saving save(const struct editor_place *place, struct sheet *sheet,
     const char *form = place->turn->request->form;
     size_t len = 0;
     if (hash_text(HASH_BEGIN, form) == place->sitting->form) {
-        return SAVING_UNCHANGED; /* A double click has sent it twice. */
+        return SAVING_UNCHANGED; /* A double click has sent the same form twice. */
     }
     if (place->page == EDITOR_EDIT && !place->is_found && form_find(form, AS_NEW, &len) == NULL) {
         return SAVING_REFUSED;

@@ -50,8 +50,8 @@ static void read_form(const struct turn *turn, struct poster_form *form)
     }
 }
 
-/* The id follows from the picture, so a picture that is sent again only gets the new last day. The
- * caller owns the result. */
+/* Returns the content with a notice for each uploaded poster. The id follows from the picture, so a
+ * picture that is sent again only gets the new last day. The caller owns the result. */
 static json_t *add_posters(const struct editor_place *place, const struct poster_form *form)
 {
     const json_t *before = objects_content(place->sitting->studio);
@@ -78,7 +78,8 @@ static json_t *add_posters(const struct editor_place *place, const struct poster
     return after;
 }
 
-/* pictures.js uploads the chosen files, and fills the unticked places with them. */
+/* Writes the picture chooser. pictures.js uploads the chosen files, and puts their hashes into the
+ * unticked checkboxes. */
 static void put_pictures(struct html *html, const struct poster_form *form)
 {
     html_write(html,

@@ -58,7 +58,8 @@ void service_form_fill(const struct editor_place *place, struct sheet *sheet)
         objects_find(sheet->studio, CONTENT_SERVICE, json_word(service, "id"), sheet->lang,
                      sheet->arena, &entry) &&
         entry.is_shared) {
-        values_set(sheet->values, "shared", "1"); /* All stations' buttons will open the form. */
+        /* The service is shared by all stations, so its form must be too. */
+        values_set(sheet->values, "shared", "1");
     }
 }
 

@@ -76,7 +76,8 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
                                      : arena_printf(arena, COUNTER_ROOT "%s", job->onward));
 }
 
-/* Takes over the body. The revision makes the same change a new op after it was undone. */
+/* Submits an op with this body, and takes ownership of `body`. The current revision is added, so
+ * that repeating a change after an undo does not count as a duplicate op. */
 static enum counter_next send_op(struct turn *turn, enum op_kind kind, json_t *body,
                                  const char *word)
 {
@@ -103,7 +104,8 @@ enum counter_next errands_publish(struct turn *turn, const json_t *edits, const 
                          word);
 }
 
-/* It stands for what the member has read, so that she confirms nothing that a colleague changed. */
+/* Returns a hash of the errand's name and facts. The confirmation form sends it back, so that a
+ * member cannot confirm texts that a colleague has changed meanwhile. */
 static const char *make_stamp(const struct page *errand, struct arena *arena)
 {
     uint64_t hash = hash_text(HASH_BEGIN, text_in(errand->name, LANG_ZH));
@@ -214,7 +216,8 @@ static void put_missing_tile(const struct turn *turn, struct html *html)
                                         .has_blocks = true});
 }
 
-/* Staff see all that they would confirm. */
+/* Writes one errand's row. An errand that is due for confirmation shows all its facts, so that
+ * staff can read them before confirming. */
 static void put_errand(const struct turn *turn, struct html *html, const struct page *errand,
                        bool may_change)
 {
@@ -342,7 +345,8 @@ enum counter_next errands_show_list(struct turn *turn)
 
 /* ---- the export ---- */
 
-/* Loading a row confirms it, so the unconfirmed errands stay out. */
+/* Exports the station's confirmed errands as a spreadsheet. Unconfirmed ones are left out, because
+ * importing the file again would confirm them. */
 enum counter_next errands_export(struct turn *turn)
 {
     static const struct request_column columns[] = {{MSG_ERRAND_LIST_TOPIC, 6},

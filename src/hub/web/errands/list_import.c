@@ -1,6 +1,7 @@
-/* The preview and the publication of an office's list. As with the register, the file waits in the
- * login's memory. Its forms are multipart, with these fields: `table` is a new file, `for` is "all"
- * for all stations, "a.ID" answers a question, and `plan` confirms the preview with that digest. */
+/* Previews and publishes an uploaded list of errands. Between the two steps, the file is kept in
+ * the login session's memory. The forms are multipart, with these fields: `table` is a new file,
+ * `for` is "all" for all stations, "a.ID" answers a question, and `plan` confirms the preview with
+ * that digest. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -170,7 +171,7 @@ static void put_questions(const struct list_preview *preview, struct html *html)
     }
 }
 
-/* The rows that are left out come first. */
+/* Writes the import's remarks, beginning with those about rows that cannot be loaded. */
 static void put_remarks(const struct list_preview *preview, struct html *html)
 {
     int64_t n = 0;
@@ -316,12 +317,13 @@ enum counter_next errands_take_import(struct turn *turn)
     make_plan(&preview);
     const char *seen = take_word(turn, "plan");
     bool is_sent = preview.list.failure == NULL && seen[0] != '\0';
-    /* A second click finds that the first has changed everything already. */
+    /* After a double click, the second request has no edits left. It counts as confirmed too. */
     bool is_confirmed =
         is_sent && (str_equal(seen, preview.digest) || json_array_size(preview.edits) == 0);
     enum counter_next next = is_confirmed ? errands_publish(turn, preview.edits, "loaded")
                                           : show_preview(&preview, is_sent);
-    if (preview.list.columns == NULL) { /* It is no list of errands, so it may be about people. */
+    /* The file is not a list of errands and may hold personal data, so it is wiped. */
+    if (preview.list.columns == NULL) {
         buf_wipe(table);
     }
     json_decref(preview.edits);

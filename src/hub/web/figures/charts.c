@@ -24,7 +24,8 @@ static const char *percent(struct html *html, int tenths)
     return arena_printf(html->arena, "%d.%d%%", tenths / 10, tenths % 10);
 }
 
-/* Counts begin at 0. Rates end at 100 %, and begin a step or two below the lowest. */
+/* Returns the chart's vertical scale. Counts begin at 0. Rates end at 100 %, and begin 10 to 20
+ * points below the lowest value. */
 static struct scale scale_trend(const struct amount *amounts, enum key_figure key)
 {
     int64_t least = WHOLE_PERMILLE, most = 1;
@@ -44,7 +45,8 @@ static const char *trend_x(struct html *html, int month)
     return percent(html, MARGIN + month * STEP);
 }
 
-/* The line has a gap where a month has no number, and a month between two gaps is a dot. */
+/* Draws the trend line. The line has a gap where a month has no number, and a month between two
+ * gaps is a dot. */
 static void put_line(struct html *html, const struct amount *amounts, struct scale scale)
 {
     for (int i = 0; i < KEY_TREND_MONTHS; i++) {

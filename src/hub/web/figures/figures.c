@@ -1,4 +1,5 @@
-/* Reads the address, and writes the page's head and its arrangement. */
+/* The page of figures: parses the URL's period and station, and writes the page's head and
+ * layout. */
 #include "hub/web/figures/figures.h"
 
 #include "base/str.h"
@@ -41,7 +42,8 @@ static void put_head(const struct figures_page *page, const char *query)
     html_write(html, "</div></div>\n");
 }
 
-/* The list of requests counts them, so that the number is the same at both ends of the link. */
+/* Writes a notice with the number of overdue requests and a link to them. The number comes from the
+ * request list's own code, so that it equals the number on the linked page. */
 static void put_overdue(struct turn *turn, const struct figures_page *page)
 {
     struct html *html = page->html;
@@ -79,7 +81,8 @@ static struct markup markup_edit(struct turn *turn, const struct figures_page *p
                        html_say(page->html, report != NULL ? MSG_TREND_EDIT : MSG_TREND_OWN_FORM));
 }
 
-/* These ledgers have no tab. Each is listed if it offers itself at the member's current station. */
+/* Writes a card with links to further pages of statistics, which have no tab in the menu. Only
+ * those available at the member's current station are listed. */
 static void put_more(struct turn *turn, const struct figures_page *page)
 {
     static const struct {
@@ -148,9 +151,9 @@ static void put_body(struct turn *turn, const struct figures_page *page,
 
 /* ---- the address ---- */
 
-/* Returns false if the address names a period or a station that cannot be shown. The order then
- * has the usual one: the street, and the last full month, which *is_usual_period then says. A month
- * counts as full in its last week, when its report is written. */
+/* Reads the period and the station from the URL into *out. Returns false if either cannot be shown;
+ * *out then has the default. The default period is the last full month, for which *is_usual_period
+ * is set. A month counts as full in its last week, when its report is written. */
 static bool read_order(const struct turn *turn, struct paper_order *out, bool *is_usual_period)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
@@ -179,8 +182,9 @@ static bool read_order(const struct turn *turn, struct paper_order *out, bool *i
            (turn->station[0] == '\0' || str_equal(turn->station, out->station));
 }
 
-/* A station that had not begun in the last full month, or has nothing in it yet, opens with the
- * running one. */
+/* Returns the summary for the order. If the default period, the last full month, is empty, `order`
+ * moves on to the current month, provided that this has records or the station is newer than that
+ * period. */
 static const struct key_summary *summarise(struct turn *turn, struct paper_order *order,
                                            bool is_usual_period)
 {
@@ -212,7 +216,8 @@ static bool refuses(struct turn *turn)
     return true;
 }
 
-/* Unlike the page, a file cannot say that it is of another period than was asked for. */
+/* Answers a request for the report as a file. A bad period or station is refused, because a file,
+ * unlike the page, cannot warn that it shows another period. */
 enum counter_next figures_export(struct turn *turn)
 {
     struct counter_job *job = turn->job;
@@ -269,7 +274,7 @@ enum counter_next figures_show(struct turn *turn)
                                 .names_station = turn->member.station[0] == '\0' &&
                                                  making.catalogue->stations_len > 1,
                                 .has_links = member_role_is_staff(turn->member.role)};
-    /* The files and the link to the other language keep what was chosen. */
+    /* The download links and the language link keep the chosen period and station. */
     turn->query = arena_printf(turn->arena, "?period=%s", months_word(order.months, turn->arena));
     if (page.names_station && page.station != NULL) {
         turn->query = arena_printf(turn->arena, "%s&station=%s", turn->query, order.station);

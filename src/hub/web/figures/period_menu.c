@@ -3,7 +3,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 
-/* The menu offers the running period of each length, and so many before it. */
+/* For each length, the menu offers the current period and `earlier` periods before it. */
 static const struct {
     enum months_length length;
     int earlier;

@@ -12,7 +12,7 @@
 
 /* A draft keeps the fields with this prefix. The value of each is a part's id. */
 #define PREFIX "f."
-/* The member of the merged values that has the text. No part has this id. */
+/* The JSON key under which the page's text is stored beside the choices. No part has this id. */
 #define TEXT "_text"
 enum { CHOSEN_MAX = 1000 };
 
@@ -50,7 +50,7 @@ const char *const *input_choices_read(const char *form, struct arena *arena, siz
     return ids;
 }
 
-/* The caller owns the result. */
+/* Returns the page's current text and ticked choices as a JSON object, which the caller owns. */
 static json_t *list_current(const struct studio_page *page)
 {
     const char *const *text = page->input.text;

@@ -59,7 +59,8 @@ static const char *name_actor(enum lang lang, const struct request_step *step, e
     return name[0] != '\0' || actor == BY_NOBODY ? name : text_get(lang, MSG_REQUESTS_STAFF);
 }
 
-/* Other features add steps of their own, and name them for the kiosk's pages. */
+/* Returns the words for a step. Steps of other features fall back on those features' words for the
+ * event, and finally on the step's kind. */
 static const char *say_step(enum lang lang, const struct request_step *step)
 {
     bool is_given_back = str_equal(step->kind, "transfer") && step->to[0] == '\0';
@@ -161,7 +162,8 @@ static void put_send(struct html *html, enum op_kind kind, enum msg label, enum 
                markup_button(html, button), html_say(html, hint));
 }
 
-/* Somebody whose request staff noted down has no slip, unless staff printed one. */
+/* Returns whether the resident has a slip. A request that staff noted down has none, unless staff
+ * printed one. */
 static bool has_slip(const struct request_view *view)
 {
     bool is_noted = false;
@@ -174,7 +176,8 @@ static bool has_slip(const struct request_view *view)
     return !is_noted;
 }
 
-/* A time in a reply is only words, but an agreed visit is shown in the resident's language. */
+/* Writes the button for agreeing a visit beside the reply button. Unlike a time typed in a reply,
+ * an agreed visit is shown in the resident's language. */
 static void put_visit_link(const struct request_view *view)
 {
     struct html *html = view->html;
@@ -254,7 +257,8 @@ void request_put_timeline(const struct request_view *view)
             (role == REQUEST_ROLE_FINDING || role == REQUEST_ROLE_NEXT_VISIT)) {
             step.kind = role == REQUEST_ROLE_FINDING ? "found" : "next_visit";
         }
-        /* A former door is shown only together with the present one. */
+        /* The note of a contact change holds the former address, so it is hidden unless the current
+         * one is shown. */
         if (view->person == NULL && str_equal(step.kind, op_kind_word(OP_CONTACT)) &&
             step.note_state != NOTE_ERASED) {
             step.note_state = NOTE_NONE;

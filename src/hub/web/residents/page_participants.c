@@ -28,7 +28,7 @@ enum { SPARE_LINES = 3, OPEN_LINES = 20, PHONE_END = 4 };
 /* A longer list has links in place of the folded forms, which are most of a row's bytes. */
 enum { FOLDED_ROWS_MAX = 50 };
 
-/* What the page's address and the list's length mean for its rows. */
+/* The options for drawing the rows, taken from the page's URL and the list's length. */
 struct row_marks {
     const char *ticked; /* the ticket just ticked, "" for none, or NULL while nobody can tick */
     const char *resized, *cancelled; /* the tickets whose folds are open, or NULL */
@@ -53,7 +53,8 @@ static const char *count_words(const struct html *html, const struct listed_sess
     return text_join(html->arena, html->lang, parts, session->waiting > 0 ? 2 : 1);
 }
 
-/* A sheet may lie on a table, so it has only the end of a phone number. */
+/* Returns the participant's phone number as markup. The printed sheet has only the last digits,
+ * because it may lie where others can read it. */
 static struct markup markup_phone(struct html *html, const struct participant *one)
 {
     size_t len = strlen(one->phone);
@@ -65,7 +66,8 @@ static struct markup markup_phone(struct html *html, const struct participant *o
                        html_some(html, "<br><small>%s</small>", wish));
 }
 
-/* People also type phone numbers into names and answers. `typed` may be NULL. */
+/* Returns typed text as markup, with any phone numbers in it shortened on paper. People also type
+ * numbers into names and answers. `typed` may be NULL. */
 static struct markup markup_typed(struct html *html, const char *typed)
 {
     if (typed == NULL) {
@@ -174,7 +176,8 @@ static void begin_fold(struct html *html, const char *label, bool is_open)
         html_flag(is_open, "open"), label);
 }
 
-/* A further child needs a name, for which the slip's page asks. */
+/* Returns the control that changes a party's size. For a children's event it links to the slip's
+ * page, which asks for a further child's name. */
 static struct markup markup_resize(struct html *html, const struct listed_session *session,
                                    const struct participant *one, const struct row_marks *marks)
 {
@@ -207,7 +210,8 @@ static struct markup markup_resize(struct html *html, const struct listed_sessio
     return html_cut(html, mark);
 }
 
-/* It asks once more, because the place may go to the next person at once. */
+/* Returns the control that cancels a booking. It needs a second click, because the place may go to
+ * a waiting party at once. */
 static struct markup markup_cancel(struct html *html, const struct listed_session *session,
                                    const struct participant *one, const struct row_marks *marks)
 {
@@ -238,7 +242,8 @@ static void put_attendance(struct html *html, const struct participants *list)
         came += list->all[i].came;
     }
     html_write(html, "<div class=\"body line attendance on-screen\">");
-    /* The same page sent twice adds one person, and the next page adds another. */
+    /* The form's `turn` value makes a double submission add only one person, while a reloaded page
+     * adds another. */
     begin_form(html, "/there", session->id,
                arena_printf(html->arena, "%lld.%zu", (long long)html->now, list->ever_booked));
     html_hidden(html, "seats", "1");
@@ -248,8 +253,8 @@ static void put_attendance(struct html *html, const struct participants *list)
                          total >= 0 ? html_say(html, MSG_ATTENDANCE_TOTAL, total) : NULL));
 }
 
-/* A number that was typed for the day may be about the same people, so she says whether it is
- * before she ticks anybody. Returns whether the page asks. */
+/* If staff have typed an attendance total for the day, asks whether it covers this session, so that
+ * nobody is counted twice. Returns whether the page asks. */
 static bool ask_about_typed(struct turn *turn, struct html *html,
                             const struct listed_session *session, const char *query)
 {
@@ -260,7 +265,8 @@ static bool ask_about_typed(struct turn *turn, struct html *html,
     struct supplement typed;
     const struct figure *figure =
         session_total_find_typed(turn->store, &session->plan, "", html->now, html->arena, &typed);
-    /* Once the session has its record, the remaining typed events are others. */
+    /* If the session already has its own total, the typed number of events is about other
+     * events. */
     if (figure == NULL || (figure->measure == MEASURE_EVENTS &&
                            participants_read_total(turn->store, session->id) >= 0)) {
         return false;
@@ -418,7 +424,8 @@ static void put_table(struct html *html, const struct participants *list,
     html_card_end(html);
 }
 
-/* The tick stands before the list, so that the stylesheet can let it decide about paper too. */
+/* Writes the export form, with a checkbox for including the answers. The checkbox precedes the
+ * list, so that the stylesheet can apply it to the printout too. */
 static void put_export(struct html *html, const struct participants *list)
 {
     const struct text question = list->session.plan.series->question;
@@ -522,7 +529,7 @@ enum counter_next residents_show_participants(struct turn *turn)
     put_outputs(&html, plan);
     html_write(&html, "</div></div>\n");
     const char *ticked = turn_query(turn, "at");
-    /* The row shows what was done, unless it was cancelled. */
+    /* A successful action needs no notice, as its row shows the result, unless the row is gone. */
     if (turn->session->outcome != OUTCOME_DONE || (ticked != NULL && !has_row(&list, ticked))) {
         page_outcome(&html, turn->session, NULL);
     }

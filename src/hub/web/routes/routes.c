@@ -216,7 +216,8 @@ static const struct route {
     {SETUP_DONE, setup_show_done, NULL, NAV_NONE, 0},
     {SETUP_ROOT "/*", setup_show_step, setup_take_step, NAV_ADMIN, ROUTE_SETUP},
 
-    /* Pages that are data. navigation.c knows the entry of each ledger. */
+    /* Ledgers and the studio, whose pages are generated from data. navigation.c has each ledger's
+     * menu entry. */
     {COUNTER_LEDGER "/*", counter_show_ledger, NULL, NAV_NONE, 0},
     {COUNTER_LEDGER, NULL, ledger_take, NAV_NONE, 0},
     {COUNTER_STUDIO, editing_show, editing_take, NAV_CONTENT, 0},
@@ -242,7 +243,8 @@ static const struct route warden_routes[] = {
     {COUNTER_LINK "/*", login_show_link, login_take_link, NAV_NONE, ROUTE_NO_DRAFT},
 };
 
-/* The same for a viewer. None of these pages shows a record or leads to one. */
+/* The only addresses that a signed-in viewer has. None of these pages shows a record or leads to
+ * one. */
 static const struct route viewer_routes[] = {
     {"", figures_go, NULL, NAV_NONE, 0},
     {"/", figures_go, NULL, NAV_NONE, 0},
@@ -255,7 +257,8 @@ static const struct route viewer_routes[] = {
     {"/out", NULL, login_take_sign_out, NAV_NONE, ROUTE_NO_DRAFT},
 };
 
-/* Sets turn->rest. NULL: there is no such address. */
+/* Returns the first route that fits the request's path and method, or NULL. Sets turn->rest to the
+ * part of the path that "*" matched. */
 static const struct route *find_route(struct turn *turn, const struct route *table, size_t n)
 {
     const char *path = turn->request->path;
@@ -338,7 +341,9 @@ static enum counter_next dispatch_outsider(struct turn *turn)
     return turn->request->form != NULL ? take_form(turn, route) : route->show(turn);
 }
 
-/* An unconfirmed member keeps the ledgers, which limit themselves, and her alarm's request. */
+/* Returns whether a member whose account is not confirmed yet may use this route. Allowed are
+ * public pages, the ledgers, which check rights themselves, and the request of the member's
+ * alarm. */
 static bool is_open_to_unconfirmed(struct turn *turn, const struct route *route)
 {
     char ticket[TICKET_SIZE];

@@ -42,7 +42,8 @@ struct kiosk_line {
     const char *name;
 };
 
-/* The least used come first, and those that have reported nothing last. */
+/* Orders kiosks by visits, the fewest first. Kiosks that have reported nothing follow, and retired
+ * ones are last. */
 static int by_visits(const void *a, const void *b)
 {
     const struct use_kiosk *left = ((const struct kiosk_line *)a)->kiosk;
@@ -173,7 +174,8 @@ static void put_words(const struct turn *turn, struct html *html)
     html_card_end(html);
 }
 
-/* The page opens with yesterday's month, because that is the last day that kiosks have reported. */
+/* Shows the page about the kiosks' use. The default month is yesterday's, because kiosks report a
+ * day only when it is over. */
 enum counter_next use_show(struct turn *turn)
 {
     const struct env *env = turn->counter->env;

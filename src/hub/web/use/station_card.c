@@ -5,14 +5,16 @@
 enum { THINGS_SHOWN = 5, DAYS_BETWEEN_LABELS = 7 };
 enum { CHART_TOP = 18, CHART_BASE = 88, CHART_TEXT = 106, CHART_HEIGHT = 110 };
 
-/* Horizontal positions are percentages, so the chart fits any width and its text keeps its size. */
+/* Returns a horizontal position, given in quarters of a day, as a percentage of the chart's width.
+ * With percentages the chart fits any width and its text keeps its size. */
 static const char *place(struct html *html, int quarters, int days)
 {
     int tenths = quarters * 250 / days;
     return arena_printf(html->arena, "%d.%d%%", tenths / 10, tenths % 10);
 }
 
-/* A day without visits is a thin line, and a day that was not reported is blank. */
+/* Draws the bar chart of visits by day. A day without visits is a thin line, and a day that was not
+ * reported is blank. */
 static void put_chart(struct html *html, const struct use_question *question, const int64_t *visits)
 {
     int days = question->last - question->first + 1, busiest = 0;

@@ -33,7 +33,9 @@ bool no_slip_make_button(const struct canvas *canvas, struct button *out)
     return true;
 }
 
-/* She is not asked for a number that she has just typed, or that nobody would get. */
+/* Handles the button that calls staff for a visitor without a slip, and returns false for other
+ * actions. The visitor is asked for a phone number, unless one was just typed or no staff would
+ * receive it. */
 bool no_slip_act(struct app *app, const struct action *action, struct effects *effects)
 {
     if (action->kind != ACT_CALL || action->ref == NULL ||
@@ -54,7 +56,7 @@ bool no_slip_act(struct app *app, const struct action *action, struct effects *e
 
 /* ---- the keypad, whose ref is the purpose of the call ---- */
 
-/* Returns how high the title and the field are. */
+/* Draws the title and the phone field, and returns their height. */
 static int put_field(const struct canvas *canvas, struct box box)
 {
     const char *phone = canvas->app->visit.lookup.phone;
@@ -72,7 +74,8 @@ static int put_field(const struct canvas *canvas, struct box box)
     return box.y + input_field(&canvas->ui, box, &input) + canvas->app->style.gap_px - top;
 }
 
-/* She may have left no number, so an empty field calls too. */
+/* Returns whether the number is complete or empty. Empty is allowed, because the visitor may never
+ * have given a number. */
 static bool can_send(const char *phone)
 {
     return phone[0] == '\0' || draft_phone_is_whole(phone);

@@ -90,7 +90,8 @@ static void view(const struct app *app, struct canvas *canvas)
     chrome_column(canvas, rest, "list.errands", listing->title, body);
 }
 
-/* A further part takes the place of the one before, because the trail is short. */
+/* Handles the "more" row. The next part of the list replaces the current location, because the
+ * history for Back has few entries. */
 static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
     (void)effects;

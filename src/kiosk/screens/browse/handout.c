@@ -14,17 +14,17 @@
 #include "service/public/station_pages.h"
 #include "service/public/switch.h"
 
-/* Version 14 at level M, 73 modules: about 120 characters of Chinese. An old phone cannot read a
- * denser code from a screen. */
+/* The most bytes in a QR code: version 14 at level M, about 120 Chinese characters. An old phone
+ * cannot read a denser code from a screen. */
 enum { CODE_BYTES_MAX = 362 };
-enum { CODE_PANEL = 660 }; /* of a panel 1080 wide */
+enum { CODE_PANEL = 660 }; /* the QR panel's greatest height, in pixels of a screen 1080 wide */
 
 static const struct station *station_of(const struct app *app)
 {
     return catalogue_find_station(app->setup.catalogue, app->setup.station);
 }
 
-/* ---- what it says ---- */
+/* ---- the handout's text ---- */
 
 static void add_part(struct handout *handout, const char *label, const char *text)
 {
@@ -33,7 +33,8 @@ static void add_part(struct handout *handout, const char *label, const char *tex
     }
 }
 
-/* The paths are those of hub/public/station. The page opens in the visitor's language. */
+/* Returns the URL of the station's page for phones in the visitor's language, or NULL if that page
+ * is not offered. The paths are those of hub/public/station. */
 static const char *find_link(const struct canvas *canvas, enum station_page page, const char *rest)
 {
     const struct app_setup *setup = &canvas->app->setup;
@@ -86,7 +87,8 @@ static void add_list(const struct canvas *canvas, const struct page *page, struc
     }
 }
 
-/* A reader of English gets the place in both languages, to show to a passer-by. */
+/* Adds an errand's facts to the handout. A reader of English gets the place in both languages, to
+ * show to a passer-by. */
 static void add_errand(const struct canvas *canvas, const struct page *page,
                        struct handout *handout)
 {
@@ -137,7 +139,8 @@ const struct handout *handout_of_page(const struct canvas *canvas, const char *i
     return handout;
 }
 
-/* It is read on another day, so it has no “tomorrow”. */
+/* Returns the handout for a notice, or NULL if the notice is not shown. Its title has dates instead
+ * of words like "tomorrow", because it may be read on another day. */
 const struct handout *handout_of_notice(const struct canvas *canvas, const char *id)
 {
     const struct notice *notice = notice_shown(canvas->app, 0);
@@ -190,7 +193,8 @@ static const char *say_desk_hours(const struct canvas *canvas)
 
 struct banner handout_tell_desk(const struct canvas *canvas)
 {
-    /* It is also sent to phones and kept, so it has the number that belongs to these hours. */
+    /* The text is also sent to phones and read later, so it has the desk's number and not the one
+     * on duty now. */
     const struct station *station = station_of(canvas->app);
     const char *hours = say_desk_hours(canvas), *phone = station != NULL ? station->phone : "";
     return (struct banner){TONE_BLUE, "clock", T(canvas, MSG_SHARE_DESK_KNOWS),
@@ -200,7 +204,8 @@ struct banner handout_tell_desk(const struct canvas *canvas)
 
 /* ---- on paper ---- */
 
-/* A slip cuts an answer after so many lines, so a long text becomes several. */
+/* Copies the handout's parts onto the slip. A long text is split over several fields, because a
+ * slip limits the lines of each. */
 static void fill_parts(const struct canvas *canvas, const struct handout *handout,
                        struct slip_data *out)
 {
@@ -225,7 +230,8 @@ static void fill_parts(const struct canvas *canvas, const struct handout *handou
             break;
         }
     }
-    /* A second set of hours could send the visitor to the office when it is closed. */
+    /* The desk's hours are omitted if the errand has its own, lest the visitor go to its office at
+     * the wrong time. */
     if (!handout->has_hours) {
         out->asked[n] =
             (struct slip_field){T(canvas, MSG_SHARE_DESK_HOURS), say_desk_hours(canvas)};
@@ -259,7 +265,8 @@ bool handout_fill_slip(const struct canvas *canvas, const struct handout *handou
 
 /* ---- on a phone ---- */
 
-/* The location's arg is 0 for a notice, and else one more than the page's section. */
+/* Opens the screen that shares a page by QR code. The location's arg is 0 for a notice, and else
+ * one more than the page's section. */
 void handout_share_page(struct app *app, const char *id, int section)
 {
     app_go(app, SCREEN_SHARE, id);
@@ -283,7 +290,8 @@ static const char *join_line(const struct canvas *canvas, const char *text, stru
                                   : line.text);
 }
 
-/* It is read far from here, so it says whose it is. */
+/* Returns the whole handout as plain text. It begins with the station's name, because it is read
+ * away from the kiosk. */
 static const char *say_whole(const struct canvas *canvas, const struct handout *handout)
 {
     const struct station *station = station_of(canvas->app);
@@ -315,8 +323,8 @@ static const char *say_heading(const struct canvas *canvas)
     return T(canvas, app_location(canvas->app)->arg > 0 ? MSG_SHARE_TO_PHONE : MSG_SHARE_OFFER);
 }
 
-/* Without pages for phones the code holds the text itself, which needs no server. A notice is for
- * pasting into a chat, so it has a link only if its text does not fit. */
+/* Draws the QR code. It holds a link if phones have a page, and otherwise the text itself. A notice
+ * is meant for pasting into a chat, so it uses the link only if its text does not fit. */
 static void body_share(const struct canvas *canvas, struct column *column)
 {
     const struct handout *handout = find_shared(canvas);
@@ -357,5 +365,5 @@ static void view_share(const struct app *app, struct canvas *canvas)
     chrome_column(canvas, rest, "list.share", say_heading(canvas), body_share);
 }
 
-/* The visitor needs time here to find their phone and its scanner. */
+/* `is_entering` is set because visitors need time here to find their phone and its scanner. */
 const struct screen screen_share = {.name = "share", .is_entering = true, .view = view_share};

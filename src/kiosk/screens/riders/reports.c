@@ -8,7 +8,7 @@
 #include "kiosk/layout/more.h"
 #include "kiosk/layout/ticket_tone.h"
 
-enum { HAS_ASKED = 1 }; /* the location's arg */
+enum { HAS_ASKED = 1 }; /* The location's arg once the hub has been asked for the list. */
 
 static const char *say(const struct canvas *canvas, const struct lookup_words *words)
 {
@@ -151,7 +151,8 @@ int reports_find_check_ins(const struct canvas *canvas, struct button *out, int 
             n++;
         }
     }
-    /* A narrow button loses its second line, and two events may begin at the same time. */
+    /* With several buttons, the event's name becomes the label. A narrow button loses its second
+     * line, and two events may begin at the same time. */
     for (int i = 0; n > 1 && i < n; i++) {
         out[i].label = TF(canvas, MSG_CARD_CHECK_IN_FOR, out[i].line);
         out[i].line =
@@ -175,11 +176,12 @@ static struct banner without_reports(const struct canvas *canvas)
                            T(canvas, MSG_REPORTS_OFFLINE_LINE)};
 }
 
-/* Every unconfirmed card gets this row, so it does not tell whether the number has had a card. */
+/* Adds the row for recovering the reports of a former card. Every unconfirmed card gets it, so that
+ * it does not reveal whether the phone number had a card before. */
 static void put_confirmation(const struct canvas *canvas, struct column *column)
 {
-    /* A code proves a number and not a person, so it serves only the plain cards of old releases.
-     */
+    /* An SMS code proves only a phone number, not a person, so it is offered only for the plain
+     * cards of old releases. */
     bool has_codes = own_lookup_is_set_up(canvas->app) && canvas->app->visit.rider.parts == 0;
     struct action by_code = {ACT_GO, SCREEN_OWN_PHONE, own_ask_word(OWN_ASK_CARD)};
     struct row row = {.tap = {.id = "reports.former",
@@ -238,7 +240,8 @@ static void body(const struct canvas *canvas, struct column *column)
     column_group(column, put_card_rows, NULL);
 }
 
-/* Paper is read on another day, so it never says "today". */
+/* Returns the ticket's date for the printed list. It never says "today", because paper may be read
+ * on another day. */
 static const char *say_on_paper(const struct canvas *canvas, const struct card_errand *errand)
 {
     struct arena *arena = canvas->arena;
@@ -250,7 +253,8 @@ static const char *say_on_paper(const struct canvas *canvas, const struct card_e
                : TF(canvas, MSG_REPORTS_FILED, text_date(arena, canvas->lang, errand->at));
 }
 
-/* The list may be left lying about, so it has no code and no number. */
+/* Fills in the printed list of open tickets, and returns false if there are none. The list has no
+ * codes or ticket numbers, because it may be left lying about. */
 static bool fill_slip(const struct app *app, struct arena *arena, struct slip_data *out)
 {
     const struct canvas *canvas =

@@ -29,7 +29,8 @@
 #include "lib/db/rehearsal.h"
 #include "service/search/crisis_form.h"
 
-/* In characters. An option as short as "灯" means little without its kind. */
+/* Lengths are in characters. An option of up to SHORT_OPTION_MAX, such as "灯" (lamp), is shown
+ * with the request's kind, as it means little alone. */
 enum { FIRST_WORDS_MAX = 24, SHORT_OPTION_MAX = 3, DAY_HOURS = 24 };
 
 bool request_kind_is_discreet(const struct catalogue *catalogue, const struct request_kind *kind)
@@ -119,8 +120,8 @@ static const char *cut_first_words(struct arena *arena, const char *text)
     return arena_printf(arena, "%.*s%s", (int)at, text, text[at] != '\0' ? "…" : "");
 }
 
-/* An answer is OPTION or OPTION.DETAIL. It is named as it was filed, as on the request's page,
- * because an editor may have typed another name over the option since. */
+/* Returns the name of the chosen option; an answer is OPTION or OPTION.DETAIL. The name at the time
+ * of filing is used, because an editor may have renamed the option since. */
 static struct text name_choice(const struct answers *answers, const struct field *field,
                                const json_t *value)
 {
@@ -187,7 +188,8 @@ static const char *join_unread(const struct request_reader *reader, struct reque
     return additions_join_unread(list, reader->arena);
 }
 
-/* The first choice, and the visitor's own words. */
+/* Returns a short title for the request, made of its first choice and the start of the visitor's
+ * own words. */
 static const char *say_what(struct answers *answers, const struct request_kind *kind,
                             const struct request_kind *form, instant filed_at)
 {
@@ -207,7 +209,9 @@ static const char *say_what(struct answers *answers, const struct request_kind *
         }
     }
     struct text topic = jot_find_topic(answers->reader->store, answers->open, arena);
-    if (!text_is_empty(topic)) { /* Without its words, a note is told apart by its author too. */
+    /* A staff note whose words cannot be read is titled by its author below, instead of its topic
+     * alone. */
+    if (!text_is_empty(topic)) {
         choice = words[0] != '\0' ? topic : (struct text){"", ""};
     }
     if (text_is_empty(choice)) {
@@ -225,8 +229,8 @@ static const char *say_what(struct answers *answers, const struct request_kind *
     return cut_first_words(arena, chosen);
 }
 
-/* A list names only the building of a home. Any other place is whole, as far as the reader may see.
- */
+/* Returns the request's location for a list. Of a home, only the building is named. Other places
+ * are given in full, as far as the reader may see them. */
 static const char *say_place(struct answers *answers, const struct field *field, bool has_box,
                              struct request_summary *out)
 {
@@ -289,8 +293,8 @@ enum {
     AT_STATUS
 };
 
-/* Any form can have the note of its review page. A list only checks it for a crisis and never shows
- * it, so this is not recorded as a reading. The same holds for the draft of a voice note. */
+/* Returns the note typed on the form's review page, and checks the draft of a voice note for a
+ * crisis. Lists only scan these texts and never show them, so no access is logged. */
 static const char *read_review_note(const struct answers *answers, struct query *row,
                                     struct request_summary *summary)
 {
@@ -322,7 +326,8 @@ static const char *read_hand_over_note(const struct request_reader *reader, cons
     return note;
 }
 
-/* The officers of its grid get it first, although anybody may take it. */
+/* Returns words that name the staff of this grid (area), or "" if it has none. They are expected to
+ * take the request, although anybody may. */
 static const char *say_awaited(const struct request_reader *reader, const char *grid,
                                const char *station)
 {
@@ -375,12 +380,13 @@ static void describe(const struct request_reader *reader, const struct request_k
     const struct request_kind *form =
         retired_find_request(reader->store, query_text(row, AT_FIRST_KIND), reader->arena);
     form = form != NULL ? form : kind;
-    /* A clerk may read again what she has noted down herself. */
+    /* A staff member may always read a request that they noted down themselves. */
     bool is_author =
         form->visitors == 0 && str_equal(row_text(answers.open, "helper"), reader->member->id);
     answers.may_decrypt = may_open || is_author;
     out->what = say_what(&answers, kind, form, out->filed_at);
-    /* A member who may not read a building rep's words gets the title that the group chat gets. */
+    /* A member who may not read a warden's report sees the generic title that is sent to the group
+     * chat. */
     if (str_equal(query_text(row, AT_OP_KIND), op_kind_word(OP_WARDEN_REPORT)) &&
         answers.personal == NULL) {
         out->what =
@@ -395,7 +401,8 @@ static void describe(const struct request_reader *reader, const struct request_k
     if (out->has_new_words) {
         out->typed = arena_printf(reader->arena, "%s%s", join_unread(reader, out), out->typed);
     }
-    /* A merge passes this urgency on, although the answer that chose it stays with its ticket. */
+    /* A dangerous urgency is named in the title, because it may come from a merged request whose
+     * answers are not shown here. */
     const struct urgency *urgency = request_find_urgency(kind, query_text(row, AT_URGENCY));
     if (urgency != NULL && urgency->is_danger && kind->visitors != 0) {
         out->what =
@@ -445,7 +452,8 @@ static struct request_summary take_facts(const struct request_reader *reader, st
         .was_called_back = was_called_back};
 }
 
-/* A partner's name could tell what a discreet request is about. */
+/* Fills in the outside party that handles the request. A partner's name is withheld for a
+ * confidential request, as it could reveal the subject. */
 static void read_party(const struct request_reader *reader, struct query *row,
                        struct request_summary *out)
 {
@@ -463,7 +471,8 @@ static void read_party(const struct request_reader *reader, struct query *row,
                                     : arena_strdup(reader->arena, text_in(name, reader->lang));
 }
 
-/* A discreet request tells its visit only to the member who is to go, or is to find somebody. */
+/* Fills in the agreed visits. For a confidential request, only its handler sees them, and a manager
+ * while the visit is on hold. */
 static void read_visits(const struct request_reader *reader, const struct right_matter *rights,
                         struct request_summary *out)
 {
@@ -487,8 +496,8 @@ static void read_arrival(const struct request_reader *reader, struct request_sum
     }
 }
 
-/* After a change of kind, the event that kept the promise may not be the one that this kind names.
- */
+/* Returns true if the promise was kept by an arrival, and false if by a reply. After a change of
+ * the request's kind, this can differ from the current kind's promise. */
 static bool is_kept_by_arrival(const struct request_reader *reader, int64_t op,
                                bool is_arrival_promised)
 {
@@ -507,7 +516,8 @@ static bool may_move(const struct request_reader *reader, const struct right_mat
            member_may(reader->member->role, right_of_move(kind), rights);
 }
 
-/* Every staff page then has a line with the alarm's own button, which takes the request too. */
+/* Returns whether the request's alarm is still ringing. Every staff page then shows the alarm's
+ * button, which also takes the request, so the row needs none. */
 static bool is_ringing(const struct request_reader *reader, const struct request_summary *summary)
 {
     struct alarm *alarms = NULL;
@@ -517,7 +527,8 @@ static bool is_ringing(const struct request_reader *reader, const struct request
            (alarms[0].taken_at == 0 || alarms[0].is_by_link);
 }
 
-/* The request's description uses the same two rules. */
+/* Fills in the request's timeliness and its main action, by the same rules as the request's own
+ * page. */
 static void judge(const struct request_reader *reader, const struct right_matter *rights,
                   const struct urgency *urgency, struct request_summary *out)
 {

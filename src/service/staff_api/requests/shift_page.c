@@ -16,7 +16,8 @@
 #include "service/staff_api/requests/request_list.h"
 #include "service/staff_api/requests/request_summary.h"
 
-/* A browser can send only so many answers. The rest is listed once these have gone. */
+/* The page lists at most this many requests, as a form's fields are limited. The rest are listed
+ * after these have been handed over. */
 enum { REQUESTS_MAX = 24, NOTE_MOST = 100 };
 enum { WAITING_MAX = 50 };
 
@@ -41,7 +42,8 @@ static struct request_reader make_reader(struct ledger_call *call)
                                        arena_array(call->arena, 1, sizeof(struct access_shown))};
 }
 
-/* The untaken requests of her areas wait for her, but are not hers to hand over yet. */
+/* Lists the untaken requests in the member's areas. They are for information only, as they cannot
+ * be handed over before they are taken. */
 static void put_waiting(struct ledger_call *call)
 {
     if (call->member->grids[0] == '\0') {
@@ -111,7 +113,8 @@ static void add(struct shift *shift, struct work *work, const char *note)
     }
 }
 
-/* Returns how many of the rows are requests. They are listed first. */
+/* Adds a checkbox and a note field for each request, and returns the number of requests. Requests
+ * come first in `shift->works`. */
 static size_t ask_requests(struct shift *shift)
 {
     struct ledger_call *call = shift->call;
@@ -159,7 +162,8 @@ static bool is_own(const struct shift *shift, const struct work *work, enum work
     return work->kind == kind && str_equal(work->holder, shift->call->member->id);
 }
 
-/* One tick stands for all her files, and another for all her calls of days off. */
+/* Adds one checkbox that hands over all the member's work of this kind: care files, or calls to
+ * residents on days off. */
 static void ask_residents(struct shift *shift, enum work_kind kind)
 {
     struct ledger_call *call = shift->call;
@@ -271,7 +275,7 @@ static bool show(struct ledger_call *call)
     return true;
 }
 
-/* The member's own menu leads to the page. */
+/* Adds nothing to the list of pages, because the member's own menu links to this page. */
 static void offer(struct ledger_call *call)
 {
     (void)call;
