@@ -12,12 +12,14 @@ static const struct budgeted_page {
     const char *path;
     const char *last_step; /* NULL, or a statement that selects it */
     bool may_grow;
+    bool follows_change; /* A change comes between the two openings, so nothing is remembered. */
 } pages[] = {
     {.path = "/"},
     {.path = "/requests", .may_grow = true}, /* It counts up to REQUEST_COUNT_MAX settled ones. */
     {.path = "/matter/",
      .last_step = "SELECT ticket FROM request WHERE kiosk LIKE 'demo-%' ORDER BY op DESC LIMIT 1"},
     {.path = "/new"},
+    {.path = "/new?after=change", .follows_change = true},
     {.path = "/guests"},
     {.path = "/sessions"},
     {.path = "/shelf"},
@@ -26,6 +28,7 @@ static const struct budgeted_page {
      .last_step = "SELECT id FROM resident WHERE station = 'demo' ORDER BY op DESC LIMIT 1"},
     {.path = "/ledger/care"},
     {.path = "/figures", .may_grow = true}, /* The report has the year to date. */
+    {.path = "/figures/use"},
     {.path = "/ledger/figures/2026-11/in/contest"},
     {.path = "/ledger/figures/2026-11/grid/g1"},
     /* These show the year so far, of which the usual history has only a month. */
@@ -50,6 +53,9 @@ static struct steps count_page(struct browser *browser, struct store *store,
         query_end(query);
     }
     look(browser, path);
+    if (page->follows_change) {
+        db_run(store_db(store), "UPDATE meta SET value = value WHERE key = 'role'", "");
+    }
     (void)steps_collect(store);
     look(browser, path);
     if (browser->status != 200 || browser->body_len == 0) {
