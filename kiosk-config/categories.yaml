@@ -21,7 +21,7 @@ categories:
   - {id: voice, of: requests, icon: megaphone, name: {zh: 意见, en: Feedback}}
   - {id: spaces, of: services, icon: book, name: {zh: 邻里, en: Join in}}
   - {id: give, of: requests, icon: raise, name: {zh: 邻里, en: Join in}}
-  - {id: rider-care, of: services, icon: scooter, name: {zh: 骑手, en: Couriers}}
+  - {id: rider-care, of: services, icon: scooter, name: {zh: 骑手, en: Riders}}
   - {id: report, of: requests, icon: trouble, name: {zh: 反映问题, en: Problems}}
 
   - {id: learn, of: activities, icon: board, name: {zh: 课堂, en: Classes}}

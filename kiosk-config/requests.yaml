@@ -252,10 +252,10 @@ requests:
     icon: megaphone
     audiences: [rider]
     in_public: {answer_hours: 12}
-    name: {zh: 骑手有话说, en: Couriers' concerns}
+    name: {zh: 骑手有话说, en: Riders' concerns}
     line: {zh: 12 小时内回话，7 天内办好, en: "Reply in 12 hours, resolved in 7 days"}
     found_by: {zh: 提意见, en: complain}
-    whom: {zh: 骑手·快递·环卫, en: "Couriers, street cleaners"}
+    whom: {zh: 骑手·快递·环卫, en: "Riders, street cleaners"}
     when: {zh: 随时, en: "Any time"}
     who: {zh: 驿站去找管这件事的部门。工钱的事也可打工会 12351, en: "We take it to the office in charge. Union help with pay: 12351"}
     not_done: {zh: 不会通知您的站点和平台，也不问是哪家，不看身份证, en: "We do not tell your depot or platform, or ask for its name or your ID"}

@@ -10,7 +10,7 @@ notices:
   - id: spring-festival
     kind: news
     title: {zh: 春节期间驿站照常开门, en: Open over the Spring Festival}
-    body: {zh: 大厅和小哥休息区照常开，放假那几天有人值班。祝您新春快乐！, en: "The hall and the couriers' room stay open, and someone is on duty. Happy New Year!"}
+    body: {zh: 大厅和小哥休息区照常开，放假那几天有人值班。祝您新春快乐！, en: "The hall and the riders' room stay open, and someone is on duty. Happy New Year!"}
     from: 2026-02-10
     until: 2026-02-24
   - id: spring-check-ups
@@ -29,7 +29,7 @@ notices:
   - id: summer-supplies
     kind: news
     title: {zh: 夏季绿豆汤、瓶装水到站, en: Cold drinks for the summer}
-    body: {zh: 骑手、快递、环卫师傅请进来歇歇：绿豆汤自己接，瓶装水每天 2 瓶。, en: "Couriers and street cleaners: come in for mung bean soup and two bottles of water a day."}
+    body: {zh: 骑手、快递、环卫师傅请进来歇歇：绿豆汤自己接，瓶装水每天 2 瓶。, en: "Riders and street cleaners: come in for mung bean soup and two bottles of water a day."}
     from: 2026-05-15
     until: 2026-09-15
   - id: summer-heat

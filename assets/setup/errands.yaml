@@ -261,7 +261,7 @@ pages:
     found_by: {zh: 自己交社保 社保缴费, en: freelancer}
     card:
       topic: {zh: 社保, en: Social insurance}
-      whom: {zh: 没有单位给交社保的人，如骑手、个体户、打零工的人, en: "People whom no employer insures, such as couriers, traders and casual workers"}
+      whom: {zh: 没有单位给交社保的人，如骑手、个体户、打零工的人, en: "People whom no employer insures, such as riders, traders and casual workers"}
       where: {zh: 养老保险问社保经办机构，医保问医保经办机构, en: "Ask the social insurance office about pensions, and the health insurance office about health cover"}
       phone: "12333"
       note: {zh: 可以自己参加职工养老保险和职工医保。, en: "You can join the employees' pension and health schemes on your own."}
@@ -350,7 +350,7 @@ pages:
     sections: ""
     card:
       topic: {zh: 工作就业, en: Work}
-      whom: {zh: 因工作受伤的职工。跑单受伤的骑手，请先问平台, en: "Employees who were hurt at work. Couriers should ask their platform first"}
+      whom: {zh: 因工作受伤的职工。跑单受伤的骑手，请先问平台, en: "Employees who were hurt at work. Riders should ask their platform first"}
       bring: {zh: "诊断证明\n劳动关系的材料，如劳动合同", en: "The doctor's diagnosis\nProof of employment, such as your contract"}
       where: {zh: 先找单位；单位不申请的，自己找人社部门, en: "Your employer, or the labour office if your employer does not apply"}
       phone: "12333"
@@ -373,7 +373,7 @@ pages:
     found_by: {zh: 健康证 健康证明, en: food-handler}
     card:
       topic: {zh: 工作就业, en: Work}
-      whom: {zh: 工作中接触直接入口食品的人。骑手请看平台和当地的要求, en: "People who handle ready-to-eat food. Couriers should check their platform's and the city's rules"}
+      whom: {zh: 工作中接触直接入口食品的人。骑手请看平台和当地的要求, en: "People who handle ready-to-eat food. Riders should check their platform's and the city's rules"}
       where: {zh: 请问当地哪些医院能做从业人员体检, en: Ask which local hospitals do the examination}
       phone: "12345"
       note: {zh: 每年要体检一次。, en: The examination is needed every year.}

@@ -29,8 +29,8 @@ kinds:
       items.book.size: ""
 
   - id: rest-stop
-    name: {zh: 骑手歇脚点, en: "Couriers' rest stop"}
-    line: {zh: 给骑手、快递和环卫师傅，可以没人守着, en: "Couriers and street cleaners check in and rest, with or without staff"}
+    name: {zh: 骑手歇脚点, en: "Riders' rest stop"}
+    line: {zh: 给骑手、快递和环卫师傅，可以没人守着, en: "Riders and street cleaners check in and rest, with or without staff"}
     week:
       mon: {open: "7:00-21:00", staffed: "10:00-14:00"}
       tue: {open: "7:00-21:00", staffed: "10:00-14:00"}

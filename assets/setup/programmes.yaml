@@ -158,11 +158,11 @@ groups:
       - each: {rooms: [meeting, parlour, classroom, dance, gym, studio, kitchen]}
       - {takes: [rooms/rehearsal], dropped: true}
       - {takes: [queues/counter], name: {zh: 排队取号, en: Queue numbers}}
-  - name: {zh: 骑手, en: Couriers}
+  - name: {zh: 骑手, en: Riders}
     programmes:
       - takes: [menus/demo-rider]
-        name: {zh: 骑手首页, en: Home screen for couriers}
-        line: {zh: 骑手签到、随手报, en: Couriers check in and report hazards}
+        name: {zh: 骑手首页, en: Home screen for riders}
+        line: {zh: 骑手签到、随手报, en: Riders check in and report hazards}
         station: {check_in: {hours: 3}}
       - {takes: [services/rider-station, amenities/water, amenities/toilet, requests/amenity-repair]}
       - {takes: [pages/rider-info, menus/demo-rider]}
@@ -431,7 +431,7 @@ content:
     # A detail follows a change only where the service and its form say the same.
     - {id: [companion, bath-home, nursing-home, doctor-home], whom: {zh: 出门不方便的老人, en: "Older people who cannot get out"}}
     - {id: [solo-care, curtain-watch], whom: {zh: 一个人住的老人, en: "Older people who live alone"}, who: {zh: 那一片的网格员, en: "The community worker for that area"}}
-    - {id: volunteer-join, whom: {zh: 居民、骑手, en: "Residents, couriers"}}
+    - {id: volunteer-join, whom: {zh: 居民、骑手, en: "Residents, riders"}}
     - {id: [errand-paper, mediation, policy-answer, care-bed, rider-station], who: {zh: 驿站的工作人员, en: Station staff}}
     - {id: lend-a-hand, who: {zh: 网格员, en: A community worker}}
     - {id: [haircut, haircut-home, companion, nail-care, reading-room], who: {zh: 志愿者, en: Volunteers}}
@@ -456,7 +456,7 @@ content:
     - {id: children-home, when: {zh: 每天 9:00–18:00, en: "Daily, 9:00–18:00"}, who: {zh: 值班员, en: "Staff on duty"}, not_done: {zh: 这里不托管, en: This is not child care}}
     - {id: reading-room, name: {zh: 社区书屋, en: Reading room}, line: {zh: 来坐坐，看看书, en: Come and read}}
     - {id: live-room, line: {zh: 扫码看，也能到现场, en: "Watch online or in person"}, whom: {zh: 所有人, en: "Everyone"}, name: {zh: 社区直播间, en: Community live stream}}
-    - {id: rider-station, name: {zh: 骑手歇脚处, en: Rest stop for couriers}, when: {zh: 驿站开着的时候, en: When the station is open}, not_done: {zh: 贵重东西请随身带, en: "Keep valuables with you"}}
+    - {id: rider-station, name: {zh: 骑手歇脚处, en: Rest stop for riders}, when: {zh: 驿站开着的时候, en: When the station is open}, not_done: {zh: 贵重东西请随身带, en: "Keep valuables with you"}}
     - {id: shared-rooms, with: rooms, line: {zh: 借间屋子，按小时约, en: Book by the hour}, when: "", cost: {zh: 请看各个房间, en: "See each room"}}
   series:
     - id: canteen

@@ -70,7 +70,7 @@ reasons:
   - {edition: 8, of: [requests/property], why: {zh: 居民可以报暖气不热了，名字里也写上了暖气。还能在自己的手机上填这张表。, en: "Residents can report cold radiators, as the new name says, and send this form from their own phones."}}
   - {edition: 8, of: [requests/road], why: {zh: 井盖松了、翘了也能直接点，还能在手机上填这张表。, en: "A loose manhole cover has an answer of its own, and the form can be sent from a phone."}}
   - {edition: 8, of: [requests/errand-shop], why: {zh: 居民可以约十天以内的日子，也能在自己的手机上填这张表。, en: "Residents can choose among ten days, and send this form from their own phones."}}
-  - {edition: 8, of: [requests/rider-voice], why: {zh: 新版答应骑手不通知他的站点和平台，请告诉办事的同事。小票印上了工会热线，手机上也能填这张表。, en: "The form now promises not to tell the courier's depot or platform, so please tell your colleagues. The receipt gives the union's help line, and the form can be sent from a phone."}}
+  - {edition: 8, of: [requests/rider-voice], why: {zh: 新版答应骑手不通知他的站点和平台，请告诉办事的同事。小票印上了工会热线，手机上也能填这张表。, en: "The form now promises not to tell the rider's depot or platform, so please tell your colleagues. The receipt gives the union's help line, and the form can be sent from a phone."}}
   - {edition: 4, of: [vocabulary], why: {zh: 居民换个说法，也搜得到。, en: The search understands more ways of saying things.}}
   - {edition: 4, of: [requests/home-repair], why: {zh: 以前答应的日子，居民可能还不在家。新版按居民选的半天算期限。, en: A visit could be promised for a day before the resident is at home. The deadline now follows the half-days that the resident chose.}}
   - {edition: 5, of: [requests/fire-risk, requests/flood, requests/jot, sensors], why: {zh: 新版写明了哪些情况危及生命、要马上发警报。, en: The new version says which cases are a danger to life and raise an alarm.}}

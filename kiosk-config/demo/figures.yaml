@@ -76,7 +76,7 @@ figures:
   - {id: attendance, name: {zh: 参加人次, en: Attendance}, unit: {zh: 人次, en: times}, counts: attendance, found_by: {zh: 服务人次, en: attendance}}
   - {id: booked, name: {zh: 预约人次, en: Places booked}, unit: {zh: 人次, en: times}, counts: booked}
   - {id: arrived, name: {zh: 预约后签到, en: Checked in}, unit: {zh: 人次, en: times}, counts: arrived}
-  - {id: check-ins, name: {zh: 骑手签到, en: "Couriers' check-ins"}, found_by: {zh: 小哥签到, en: "Riders' check-ins"}, unit: {zh: 人次, en: times}, counts: check-ins}
+  - {id: check-ins, name: {zh: 骑手签到, en: "Riders' check-ins"}, found_by: {zh: 小哥签到, en: "Couriers' check-ins"}, unit: {zh: 人次, en: times}, counts: check-ins}
   - {id: loans, name: {zh: 借用物品, en: Items lent}, unit: {zh: 件, en: items}, counts: loans, found_by: {zh: 借用物品, en: things lent}}
   - {id: hand-outs, name: {zh: 发放物资, en: Handed out}, unit: {zh: 份, en: items}, counts: hand-outs}
   - {id: alarms, name: {zh: 求助和吹哨, en: Alarms}, unit: {zh: 次, en: times}, counts: alarms, blue: {from: 1}}

@@ -19,6 +19,6 @@ gifts:
   - id: rider-hour
     icon: megaphone
     name: {zh: 今天 14:30 来说说难处, en: "Today 14:30: tell us what you need"}
-    line: {zh: 在休息区，上次说的事当面回话, en: "In the couriers' room, with last week's updates"}
+    line: {zh: 在休息区，上次说的事当面回话, en: "In the riders' room, with last week's updates"}
     weekdays: [wed]
     closes: 15:00

@@ -20,12 +20,12 @@ grids:
     lately: {zh: 排练 22 场，新编快板 2 段。, en: "22 rehearsals, 2 new clapper pieces."}
   - id: g3
     name: {zh: 新兴网格, en: Arcade area}
-    portrait: {zh: 望河公寓和梧桐商街，骑手和快递员 110 多名，沿街商户 68 家。, en: "Wanghe Apartments and Wutong Arcade: over 110 couriers, 68 shops."}
+    portrait: {zh: 望河公寓和梧桐商街，骑手和快递员 110 多名，沿街商户 68 家。, en: "Wanghe Apartments and Wutong Arcade: over 110 riders, 68 shops."}
     plan: {zh: 有地方歇脚，夏天送水、冬天送暖，每周听大家说说难处，也帮商户办事。, en: "A rest stop, seasonal supplies, a weekly time to speak up, help for shops."}
     steward: {zh: 网格员小马, en: Mr Ma}
     steward_hours: {zh: 每天 10:00–20:00, en: "Every day, 10:00–20:00"}
     steward_phone: 000-0113
-    lately: {zh: 大家提了 19 件事，办好 18 件；休息区现在开到 24 点。, en: "19 concerns raised, 18 resolved; the couriers' room is now open until midnight."}
+    lately: {zh: 大家提了 19 件事，办好 18 件；休息区现在开到 24 点。, en: "19 concerns raised, 18 resolved; the riders' room is now open until midnight."}
   - id: g4
     name: {zh: 童行网格, en: Family area}
     portrait: {zh: 学府苑和彩虹家园，年轻家庭多，孩子多。, en: "Xuefu Garden and Rainbow Homes: young families and many children."}

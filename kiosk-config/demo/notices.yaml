@@ -16,7 +16,7 @@ notices:
   - id: winter-supplies
     kind: news
     title: {zh: 冬季姜茶、暖贴到站, en: Ginger tea and heat packs}
-    body: {zh: 骑手、快递、环卫师傅：姜茶在服务台旁，自己接；暖贴每天 2 片，在驿站机上领。, en: "Couriers and cleaners: help yourself to tea by the desk. Claim two heat packs a day at the kiosk."}
+    body: {zh: 骑手、快递、环卫师傅：姜茶在服务台旁，自己接；暖贴每天 2 片，在驿站机上领。, en: "Riders and cleaners: help yourself to tea by the desk. Claim two heat packs a day at the kiosk."}
     from: 2026-11-01
     until: 2027-02-28
   - id: gas-warning

@@ -39,7 +39,7 @@ overviews:
       - {id: matters, name: {zh: 居民的事, en: Requests}, figures: [filed, settled, open, overdue, in-time, satisfied]}
       - {id: safety, name: {zh: 安全隐患, en: Safety}, figures: [reported, mended, unmended, alarms, alarms-in-time]}
       - {id: life, name: {zh: 社区活动, en: Events}, figures: [events, attendance, booked, arrived]}
-      - {id: riders, name: {zh: 新就业群体, en: Couriers}, figures: [check-ins, hand-outs, loans, voices]}
+      - {id: riders, name: {zh: 新就业群体, en: Riders}, figures: [check-ins, hand-outs, loans, voices]}
       - {id: strength, name: {zh: 队伍力量, en: Teams}, figures: [posts, volunteers, volunteer-hours, partners]}
 
   - id: contest

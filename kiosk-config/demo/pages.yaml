@@ -141,12 +141,12 @@ pages:
   - id: work-injury
     also_in: [rider-care]
     icon: scooter
-    name: {zh: 新业态职业伤害保障, en: Injury cover for couriers}
+    name: {zh: 新业态职业伤害保障, en: Injury cover for riders}
     line: {zh: 跑单受了伤，先看医生，再来问, en: "See a doctor first, then ask us"}
     found_by: {zh: 工伤 受伤 摔伤 职伤, en: hurt accident courier}
     sections:
       - heading: {zh: 是给谁的, en: Who it is for}
-        body: {zh: 给在平台接单时受伤的骑手和司机。伤得重先打 120。请尽快在接单软件里报案，再到一楼服务台，我们帮您问。, en: "For couriers and drivers hurt while working for a platform. If it is serious, call 120. Report it in your work app as soon as you can, then come to the desk."}
+        body: {zh: 给在平台接单时受伤的骑手和司机。伤得重先打 120。请尽快在接单软件里报案，再到一楼服务台，我们帮您问。, en: "For riders and drivers hurt while working for a platform. If it is serious, call 120. Report it in your work app as soon as you can, then come to the desk."}
     card:
       topic: {zh: 工作就业, en: Work}
       checked: 2026-11-02
@@ -190,7 +190,7 @@ pages:
     name: {zh: 灵活就业人员参保, en: Insurance for the self-employed}
     card:
       topic: {zh: 社保, en: Social insurance}
-      whom: {zh: 骑手、个体户、没有固定单位的人, en: Couriers and the self-employed}
+      whom: {zh: 骑手、个体户、没有固定单位的人, en: Riders and the self-employed}
       bring: {zh: 身份证, en: ID card}
       where: {zh: 一楼服务台, en: The ground-floor desk}
   - id: emergency-relief
@@ -242,7 +242,7 @@ pages:
       - heading: {zh: 吃饭, en: Meals}
         body: {zh: 社区食堂在菜市场旁边；自己带的饭，站里有微波炉。, en: "The community canteen is by the market. You can heat your own food here."}
       - heading: {zh: 有话当面说, en: Talk to us}
-        body: {zh: 每周三 14:30 来小哥休息区，我们听您说，记下来，办完告诉您。, en: "Come to the couriers' room on Wednesdays at 14:30. We listen, take notes and report back."}
+        body: {zh: 每周三 14:30 来小哥休息区，我们听您说，记下来，办完告诉您。, en: "Come to the riders' room on Wednesdays at 14:30. We listen, take notes and report back."}
         request: rider-voice
   - id: where-to-eat
     also_in: [elder]

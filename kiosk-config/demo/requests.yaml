@@ -193,7 +193,7 @@ requests:
     line: {zh: 津贴、医保、居住证，替您跑, en: "Allowances, health claims, permits"}
     subjects: [paperwork, identity-papers, school-places]
     found_by: {zh: 居住证 社保 上学 办证 开证明, en: permits school documents}
-    whom: {zh: 老人、残疾人、骑手, en: "Older people, disabled people, couriers"}
+    whom: {zh: 老人、残疾人、骑手, en: "Older people, disabled people, riders"}
     when: {zh: 服务台开着的时候, en: When the desk is open}
     cost: {zh: 免费, en: Free}
     who: {zh: 银发管家和代办员, en: The seniors' helper and volunteers}
@@ -582,7 +582,7 @@ requests:
     line: {zh: 留个电话，律师约好了告诉您, en: "Leave your number, and we arrange a lawyer"}
     subjects: [wages, tenancy, family-law]
     found_by: {zh: 律师 欠薪 法律问题, en: legal lawyer}
-    whom: {zh: 居民、骑手、商户, en: "Residents, couriers, shops"}
+    whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
     when: {zh: 法律咨询日当面谈, en: "In person, on a legal advice day"}
     where: {zh: 一楼共享会客厅, en: "Lounge, ground floor"}
     cost: {zh: 免费, en: Free}

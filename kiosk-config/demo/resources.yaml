@@ -273,7 +273,7 @@ requests:
     name: {zh: 当志愿者, en: Be a volunteer}
     line: {zh: 说说您会什么，也欢迎来当楼栋长, en: "Share a skill, or look after your building"}
     found_by: {zh: 志愿者 报名 技能 我有特长 流动网格员, en: skills volunteer}
-    whom: {zh: 居民、骑手, en: "Residents, couriers"}
+    whom: {zh: 居民、骑手, en: "Residents, riders"}
     when: {zh: 5 个工作日内联系, en: Contact within 5 working days}
     who: {zh: 社区工作者, en: Community workers}
     not_done: {zh: 清单上不写您的姓名和电话, en: "The list does not show your name or phone"}

@@ -18,7 +18,7 @@ roster:
     - {id: grid-head, level: grid, per_grid: 1, name: {zh: 网格长, en: Area leader}, line: {zh: 带一个网格的队伍, en: Leads an area's team}, courses: [policy-basics, emergency-basics]}
     - {id: full-time, level: grid, per_grid: 2, name: {zh: 专职网格员, en: Full-time officer}, line: {zh: 采集信息、排查隐患、调解, en: "Records, hazards, disputes"}, courses: [policy-basics, emergency-basics, platform-basics, shadowing]}
     - {id: part-time, level: grid, name: {zh: 兼职网格员, en: Part-time officer}, line: {zh: 顺路看看，有事上报, en: Keeps an eye out and reports}, courses: [grid-drill]}
-    - {id: roving, level: grid, name: {zh: 流动网格员, en: Roving worker}, line: {zh: 骑手跑单时随手报, en: Couriers who report problems on the go}, courses: [grid-drill]}
+    - {id: roving, level: grid, name: {zh: 流动网格员, en: Roving worker}, line: {zh: 骑手跑单时随手报, en: Riders who report problems on the go}, courses: [grid-drill]}
     - {id: volunteer-steward, level: grid, name: {zh: 志愿银发管家, en: Volunteer helper}, line: {zh: 培训后和老人结对, en: Paired with seniors after training}, courses: [elder-care]}
     - {id: building-head, level: building, name: {zh: 楼栋长, en: Building rep}, line: {zh: 一栋楼的事先找他, en: First contact for a building}}
     - {id: micro-head, level: building, name: {zh: 微网格长, en: Block rep}, line: {zh: 照单走访身边的住户, en: Visits the homes nearby}, courses: [short-talk]}
@@ -42,7 +42,7 @@ roster:
     - {id: from-office, name: {zh: 社区工作者, en: Community staff}}
     - {id: from-retired, name: {zh: 退休人员, en: Retired}}
     - {id: from-property, name: {zh: 物业人员, en: Property staff}}
-    - {id: from-courier, name: {zh: 快递员、骑手, en: Courier}}
+    - {id: from-courier, name: {zh: 快递员、骑手, en: Rider}}
     - {id: from-institution, name: {zh: 卫生、养老机构, en: Clinic or care home}}
     - {id: from-resident, name: {zh: 热心居民, en: Resident}}
   routines:

@@ -354,11 +354,11 @@ series:
     icon: scooter
     grid: g3
     audiences: [rider]
-    name: {zh: 骑手茶话会, en: Tea and a chat for couriers}
+    name: {zh: 骑手茶话会, en: Tea and a chat for riders}
     line: {zh: 有事就说，我们当场记下, en: Tell us what's on your mind}
-    whom: {zh: 骑手·快递·环卫, en: "Couriers, street cleaners"}
+    whom: {zh: 骑手·快递·环卫, en: "Riders, street cleaners"}
     when: {zh: 每周三 14:30–15:00, en: "Wednesdays 14:30–15:00"}
-    where: {zh: 小哥休息区, en: Couriers' room}
+    where: {zh: 小哥休息区, en: Riders' room}
     cost: {zh: 免费，有茶点, en: "Free, with tea and snacks"}
     who: {zh: 商街一带的网格员, en: The arcade's community worker}
     repeat: {every: week, weekdays: [wed]}
@@ -565,7 +565,7 @@ series:
     icon: scales
     name: {zh: 法律咨询日, en: Legal advice}
     line: {zh: 当面问律师，每位 20 分钟, en: "Talk to a lawyer, 20 minutes each"}
-    whom: {zh: 居民、骑手、商户, en: "Residents, couriers, shops"}
+    whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
     when: {zh: 每周四 14:00–17:00, en: "Thursdays 14:00–17:00"}
     where: {zh: 一楼共享会客厅, en: "Lounge, ground floor"}
     cost: {zh: 免费, en: Free}

@@ -31,7 +31,7 @@ services:
     name: {zh: 代办手续, en: Help with forms}
     line: {zh: 津贴、医保、居住证，替您跑, en: "Allowances, health claims, permits"}
     found_by: {zh: 办证 盖章 开证明 红色代办, en: forms documents certificates}
-    whom: {zh: 老人、残疾人、骑手, en: "Older people, disabled people, couriers"}
+    whom: {zh: 老人、残疾人、骑手, en: "Older people, disabled people, riders"}
     when: {zh: 服务台开着的时候, en: When the desk is open}
     where: {zh: 服务台交材料，也可上门取, en: "Hand in at the desk, or we collect"}
     cost: {zh: 免费, en: Free}
@@ -314,7 +314,7 @@ services:
     name: {zh: 法律咨询, en: Legal advice}
     line: {zh: 挑个日子，当面问律师, en: Pick a day to talk to a lawyer}
     found_by: {zh: 律师 打官司 欠薪, en: lawyer wages}
-    whom: {zh: 居民、骑手、商户, en: "Residents, couriers, shops"}
+    whom: {zh: 居民、骑手、商户, en: "Residents, riders, shops"}
     when: {zh: 周四 14:00–17:00, en: "Thursdays 14:00–17:00"}
     where: {zh: 一楼共享会客厅, en: "Lounge, ground floor"}
     cost: {zh: 免费, en: Free}
@@ -397,7 +397,7 @@ services:
     name: {zh: 当志愿者, en: Be a volunteer}
     line: {zh: 说说您会什么，也欢迎来当楼栋长, en: "Share a skill, or look after your building"}
     found_by: {zh: 志愿者 义工 我能帮忙, en: volunteer}
-    whom: {zh: 居民、骑手、单位, en: "Residents, couriers, firms"}
+    whom: {zh: 居民、骑手、单位, en: "Residents, riders, firms"}
     when: {zh: 随时, en: Any time}
     where: {zh: 驿站机或服务台, en: Kiosk or desk}
     cost: {zh: 不花钱，也没有报酬, en: "It costs nothing, and is unpaid"}
@@ -426,10 +426,10 @@ services:
     special: true
     category: rider-care
     icon: cup
-    name: {zh: 骑手歇脚处, en: Couriers' rest stop}
+    name: {zh: 骑手歇脚处, en: Riders' rest stop}
     line: {zh: 不登记也能喝水、上厕所, en: "Water and toilets, just walk in"}
     found_by: {zh: 外卖 快递 环卫 休息 歇脚 小哥驿站 三送 暖新驿家, en: courier delivery}
-    whom: {zh: 骑手·快递·环卫；居民也欢迎, en: "Couriers, street cleaners; residents too"}
+    whom: {zh: 骑手·快递·环卫；居民也欢迎, en: "Riders, street cleaners; residents too"}
     when: {zh: 每天 6:00–24:00, en: "Daily 6:00–24:00"}
     where: {zh: 一楼东侧, en: "Ground floor, east side"}
     cost: {zh: 免费, en: Free}

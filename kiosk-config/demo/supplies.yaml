@@ -17,8 +17,8 @@ supplies:
     icon: glove
     group: glove
     name: {zh: 防寒手套, en: Gloves}
-    line: {zh: 在小哥休息区的柜子里, en: In the cupboard in the couriers' room}
-    whom: {zh: 骑手·快递·环卫, en: "Couriers, street cleaners"}
+    line: {zh: 在小哥休息区的柜子里, en: In the cupboard in the riders' room}
+    whom: {zh: 骑手·快递·环卫, en: "Riders, street cleaners"}
     months: [11, 12, 1, 2]
     count: 120
     unit: 副

@@ -5,9 +5,9 @@ series:
     icon: scooter
     grid: rs1
     audiences: [rider]
-    name: {zh: 临河骑手夜话, en: Couriers' night talk}
+    name: {zh: 临河骑手夜话, en: Riders' night talk}
     line: {zh: 有事就说，我们当场记下, en: Tell us what's on your mind}
-    whom: {zh: 骑手·快递·环卫, en: "Couriers, street cleaners"}
+    whom: {zh: 骑手·快递·环卫, en: "Riders, street cleaners"}
     when: {zh: 每周四 21:30–22:00, en: "Thursdays 21:30–22:00"}
     where: {zh: 驿站大厅, en: The hall}
     cost: {zh: 免费，有热茶, en: "Free, with hot tea"}

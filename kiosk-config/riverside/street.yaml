@@ -16,11 +16,11 @@ roster:
   id: rs-roster
   name: {zh: 例会, en: Meetings}
   posts:
-    - {id: rs-captain, level: grid, name: {zh: 骑手队长, en: "Couriers' captain"}, courses: [rs-first-aid]}
+    - {id: rs-captain, level: grid, name: {zh: 骑手队长, en: "Riders' captain"}, courses: [rs-first-aid]}
   courses:
     - {id: rs-first-aid, given_by: street, holds_months: 12, name: {zh: 路上急救, en: Roadside first aid}}
   backgrounds:
-    - {id: rs-rider, name: {zh: 骑手, en: Courier}}
+    - {id: rs-rider, name: {zh: 骑手, en: Rider}}
   routines:
     - {id: rs-monthly, every: month, name: {zh: 队长碰头, en: "Captains' meeting"}}
 
@@ -38,8 +38,8 @@ walls:
 pages:
   - id: rs-ideas
     icon: bulb
-    name: {zh: 小哥点子, en: "Couriers' ideas"}
-    line: {zh: 大家想要的，办到哪一步, en: "What couriers ask for, and its progress"}
+    name: {zh: 小哥点子, en: "Riders' ideas"}
+    line: {zh: 大家想要的，办到哪一步, en: "What riders ask for, and its progress"}
     sections:
       - heading: {zh: 有好点子, en: Got an idea?}
         body: {zh: 跟值班员说一声，有用的我们去办。, en: "Tell our staff. If it helps, we'll do it."}

@@ -87,7 +87,8 @@ NAMES_IN_MESSAGES = {
     "kiosk": r"(?i)\bterminal",
     "staff web page": r"staff page",
     "technician": r"(?i)(?<!network's )administrator|\boperator",
-    "courier": r"(?i)\briders?\b",
+    "rider": r"(?i)\bcouriers?\b",
+    "greeter": r"(?i)\breceptionists?\b",
     "event": r"(?i)\bactivit(y|ies)",
 }
 # Providers have registered the templates word for word, and the other messages list what people

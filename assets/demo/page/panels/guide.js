@@ -12,7 +12,7 @@ const STEPS = [
   { zh: ["反映一个问题", "点*反映问题*，比如*室外路灯坏了*。服务台会收到一张接单条。"],
     en: ["Report a problem", "Tap *Problems*, then *Street light*. The desk gets a work order."] },
   { zh: ["骑手签到", "点一张骑手卡，就签好到了。"],
-    en: ["Check in as a courier", "Click a courier's card to scan it."] },
+    en: ["Check in as a rider", "Click a rider's card to scan it."] },
   { zh: ["当一回工作人员", "打开*值班台*，在*居民的事*里找到刚才的事，点*我来接单*、*办好了*。再点小票看结果。"],
     en: ["Handle the request as staff",
          "On the *Staff web page*, find your report in *Requests*. Press *Accept* and *Complete*, then click its receipt."] },
@@ -35,7 +35,7 @@ function intro(demo) {
   if (demo.lang === demo.kioskLang) {
     return el("p", { class: "intro hint" }, demo.text(
       "居民和骑手用驿站机，工作人员用值班台。这里都可以试，还能演练一次报警。",
-      "Residents and couriers use the kiosk, and staff use a web page. Try both, and an alarm drill."));
+      "Residents and riders use the kiosk, and staff use a web page. Try both, and an alarm drill."));
   }
   return el("p", { id: "kiosk-lang", role: "note" },
     withLabels(demo.text(

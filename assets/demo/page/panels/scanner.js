@@ -33,11 +33,11 @@ export function create(demo) {
     element: card("scan", demo.text("扫码器", "Scanner"),
       el("p", { class: "hint" }, demo.text("点一下，就是在驿站机上扫一下。", "Click one to scan it at the kiosk.")),
       el("div", { class: "groups" },
-        group("rider-cards", demo.text("骑手卡", "Couriers' cards"), "chips",
+        group("rider-cards", demo.text("骑手卡", "Riders' cards"), "chips",
               riderCards.map(one => el("li", {}, code(one.code, "scooter", one.name))),
               riderCards.length === 0 && !demo.state.setup && demo.text(
                 "在驿站机上点“骑手”办一张，再点打印出来的卡。",
-                "Tap Couriers on the kiosk to get one, then click the printed card.")),
+                "Tap Riders on the kiosk to get one, then click the printed card.")),
         group("badges", demo.text("工牌", "Staff badges"), "rows", staff.map(badge),
               demo.text("要登录，先在驿站机上点“结束”。网页同一时间只能登录一个人。",
                         "To sign in, end the visit at the kiosk first. " +
