@@ -17,8 +17,8 @@ INTRODUCTION = """\
 <!-- assets/package/make_reference.py writes this page from the programs' --help. -->
 # Commands and options
 
-This page has the `--help` of every command in the two packages. The commands of a source checkout
-are listed by `./yizhan help`.
+This page has the `--help` of the two packages' commands, except for those that only their systemd
+units run. The commands of a source checkout are listed by `./yizhan help`.
 
 本页是各个命令的 `--help`。要看中文的帮助，请运行 `YIZHAN_LANG=zh yizhanctl --help`。
 
@@ -28,6 +28,7 @@ are listed by `./yizhan help`.
   `yizhan-kiosk` into `OPTIONS` in `/etc/yizhan/kiosk.conf`. The systemd units already give `--db`,
   `--data` and `--content`.
 - The tables leave out `--help`, `--version` and these usual options:"""
+RUN_BY_UNITS = {"yizhan-kiosk-network", "yizhan-kiosk-screen", "yizhan-kiosk-update"}
 USUAL_OPTIONS = [
     ("--db", "PATH", "the hub's database"),
     ("--key", "FILE", "the hub's key file (default: PATH.key)"),
@@ -74,9 +75,9 @@ def link(name: str) -> str:
 
 
 def list_scripts(package: str) -> list[Path]:
-    """The files with a suffix are systemd units."""
+    """Lists the scripts that a technician runs. The files with a suffix are systemd units."""
     files = Path(__file__).resolve().parent.glob(f"{package}/yizhan-*")
-    return sorted(file for file in files if not file.suffix)
+    return sorted(file for file in files if not file.suffix and file.name not in RUN_BY_UNITS)
 
 
 def make_page(folder: Path) -> str:

@@ -1,4 +1,4 @@
-"""Takes the README's pictures (assets/pictures/*.png) from the real programs.
+"""Takes the pictures of the README and of the manual's product.md from the real programs.
 
 `./yizhan pictures` builds the programs and runs this. The clocks are set, so the pictures show the
 same day whenever they are taken.
@@ -15,11 +15,12 @@ import ending
 from clocks import BEIJING
 from stage import PATIENCE_S, ROOT, StageTest
 
-PICTURES = pathlib.Path(ROOT, "assets/pictures")
+README = pathlib.Path(ROOT, "assets/pictures")
+MANUAL = pathlib.Path(ROOT, "assets/manual/pictures")
 EXAMPLE = str(pathlib.Path(ROOT, "kiosk-config"))
-SESSION = "session.police-hour."  # It is on Mondays, six days after the day of each picture.
-REPORT = ("menu.report", "item.street-light", "place.street", "place.wutong-road",
-          "place.station", "field.what.flickers")
+ENGLISH = ("--lang", "en")
+REPORT = ("place.street", "place.wutong-road", "place.station", "field.what.flickers")
+FRAME = ("-bordercolor", "#999", "-border", "1")
 # The surname 林, on a pad whose sides go from 0 to 1000.
 SURNAME = [[(70, 330), (430, 290)], [(260, 100), (250, 890)],
            [(245, 330), (180, 510), (60, 660)], [(290, 430), (400, 560)],
@@ -27,79 +28,112 @@ SURNAME = [[(70, 330), (430, 290)], [(260, 100), (250, 890)],
            [(680, 330), (590, 540), (440, 710)], [(705, 340), (800, 550), (950, 690)]]
 
 
-def store(source, name, *changes):
-    """Stores a picture with a palette and without a date, which keeps the file small."""
-    subprocess.run(["convert", source, *changes, "-strip", "+dither", "-colors", "255",
-                    "-quality", "90", "PNG8:%s/%s.png" % (PICTURES, name)],
+def store(folder, name, *arguments):
+    """Stores a picture with a palette and without a date, which keeps the file small. The manual's
+    pictures have fewer colours, because both packages install them."""
+    colours = "64" if folder == MANUAL else "255"
+    subprocess.run(["convert", *arguments, "+repage", "-strip", "+dither", "-colors", colours,
+                    "-quality", "90", "PNG8:%s/%s.png" % (folder, name)],
                    check=True, timeout=PATIENCE_S)
+
+
+def find_haircut(tree):
+    """Returns the last of the days that the screen offers, so that it is not today."""
+    return tree.ids("session.haircut-")[-1]
 
 
 class KioskPictures(StageTest):
     begins = datetime.datetime(2026, 11, 24, 14, 30, tzinfo=BEIJING)  # a Tuesday in term
     wakes = True
+    shots = 0
 
-    def take(self, kiosk, name, screen):
-        kiosk.wait(lambda tree: tree.screen == screen, "the screen " + screen)
-        kiosk.settled()
-        shot = pathlib.Path(self.stage.folder, "shot.png")
-        kiosk.screenshot(str(shot))
-        store(shot, name, "-scale", "50%")
+    def shoot(self, *taps):
+        """Returns the file with the screen that the taps lead to."""
+        for what in taps:
+            self.kiosk.tap(what)
+        self.kiosk.settled()
+        self.shots += 1
+        shot = "%s/%d.png" % (self.stage.folder, self.shots)
+        self.kiosk.screenshot(shot)
+        return shot
 
-    def tap(self, kiosk, *names):
-        for what in names:
-            kiosk.tap(what)
+    def store_screens(self, name, *shots):
+        """Puts the screens side by side, and ends the visit."""
+        store(MANUAL, name, *shots, "-resize", "x640", *FRAME, "-bordercolor", "white",
+              "-border", "6", "+append")
+        self.kiosk.end_visit()
 
-    def take_the_slip(self, kiosk):
-        self.tap(kiosk, "menu.book", "day.6")
-        self.tap(kiosk, kiosk.tree().ids(SESSION)[0], "session.book", "contact.none", "submit")
+    def take_the_errands(self):
+        home, topics = self.shoot(), self.shoot("menu.policy")
+        self.kiosk.tap("Social insurance")
+        errand = self.shoot("item.pension-check")
+        store(README, "home", home, "-scale", "50%")
+        store(README, "errand", errand, "-scale", "50%")
+        self.store_screens("errands", home, topics, errand)
+
+    def take_the_booking(self):
+        kiosk = self.kiosk
+        days = self.shoot("menu.haircut")
+        kiosk.tap(find_haircut(kiosk.tree()))
+        times = self.shoot(kiosk.settled().ids("turn.")[-1])
+        result = self.shoot("session.book", "contact.none", "submit")
         kiosk.wait(lambda tree: any(slip.is_cut for slip in kiosk.slips()), "the slip")
         slip = pathlib.Path(self.stage.folder, "slip.pbm")
         slip.write_bytes(kiosk.slips()[0].pbm(margin_dots=24))
-        store(slip, "receipt", "-bordercolor", "#CCC", "-border", "2")
+        store(README, "receipt", slip, "-bordercolor", "#CCC", "-border", "2")
+        self.store_screens("haircut", days, times, result)
 
-    def take_the_writing(self, kiosk):
-        self.tap(kiosk, *REPORT, "field.name", "name.write", "pad.ink")
+    def take_the_report(self):
+        kinds, place = self.shoot("menu.report"), self.shoot("item.street-light")
+        self.store_screens("report", kinds, place, self.shoot(*REPORT, "contact.none", "submit"))
+
+    def take_the_aids(self):
+        """Handwriting is for Chinese, so its screen is in Chinese."""
+        kiosk = self.kiosk
+        large = self.shoot("nav.large")
+        store(README, "large", large, "-scale", "50%")
+        kiosk.end_visit()
+        contrast = self.shoot("nav.large", "nav.tools", "nav.theme")
+        kiosk.end_visit()
+        self.shoot("nav.lang", "menu.report", "item.street-light", *REPORT, "field.name",
+                   "name.write", "pad.ink")
         kiosk.draw(SURNAME)
         kiosk.wait(lambda tree: tree.has("林"), "the candidates")
-        self.take(kiosk, "writing", "name")
+        self.store_screens("accessibility", large, contrast, self.shoot())
 
-    def take_the_idle_screen(self, kiosk):
-        """It follows a visit that was abandoned."""
+    def take_the_idle_screen(self):
+        """The idle screen follows a visit that was abandoned."""
+        kiosk = self.kiosk
         kiosk.tap("menu.book")
         self.stage.clocks.pass_s(150)
         kiosk.wait(lambda tree: tree.screen == "attract" or tree.has("idle.end"), "the idle time")
         self.stage.clocks.pass_s(40)
         kiosk.wait_online()
-        self.take(kiosk, "attract", "attract")
+        kiosk.wait(lambda tree: tree.screen == "attract", "the idle screen")
+        store(README, "attract", self.shoot(), "-scale", "50%")
 
     def test_take_them(self):
         content = shutil.copytree(EXAMPLE, self.stage.folder + "/content")
         shutil.copytree(pathlib.Path(ROOT, "assets/demo/look"), content + "/demo",
                         dirs_exist_ok=True)
         self.stage.start_hub(content=content)
-        kiosk = self.stage.start_kiosk(content=EXAMPLE)
-        self.take(kiosk, "home", "home")
-        kiosk.tap("nav.large")
-        self.take(kiosk, "large", "home")
-        kiosk.end_visit()
-        self.take_the_slip(kiosk)
-        kiosk.end_visit()
-        self.take_the_writing(kiosk)
-        kiosk.end_visit()
-        self.take_the_idle_screen(kiosk)
-        kiosk.close()
-        wide = self.stage.start_kiosk(content=EXAMPLE, size=(1920, 1080))
-        self.tap(wide, "nav.lang", "nav.theme")
-        self.take(wide, "contrast", "home")
+        self.kiosk = self.stage.start_kiosk(content=EXAMPLE, options=ENGLISH)
+        self.take_the_errands()
+        self.take_the_booking()
+        self.take_the_aids()  # It comes first, because the form would offer to join the report.
+        self.take_the_report()
+        self.store_screens("riders", self.shoot("visitor.rider"))
+        self.store_screens("emergency", self.shoot("nav.sos"))
+        self.take_the_idle_screen()
 
 
 class DemoPictures(DemoBrowserTest):
-    def take(self, name):
+    def take(self, folder, name, *changes):
         self.browser.mouse("mouseMoved", 0, 0)
         # The kiosk's screen reaches the page with a delay, and a slip slides out of the printer.
         self.browser.run("new Promise(done => setTimeout(done, 3000))")
         self.browser.screenshot(self.folder / "shot.png")
-        store(self.folder / "shot.png", name)
+        store(folder, name, self.folder / "shot.png", *changes)
 
     def turn_the_sound_on(self):
         """Returns whether the page has stopped asking for the click that this takes."""
@@ -107,33 +141,42 @@ class DemoPictures(DemoBrowserTest):
         self.browser.run("new Promise(done => setTimeout(done, 2000))")
         return self.browser.value("document.getElementById('silence').hidden")
 
-    def test_take_them(self):
-        self.start_demo("--lang", "en")
-        self.open_page()
-        self.tap(*REPORT, "contact.none", "submit")
-        self.wait_screen("result")
-        self.tap("nav.end", "menu.book", "day.6")
-        tree = self.wait_kiosk(lambda tree: tree.ids(SESSION), "the activity")
-        self.tap(tree.ids(SESSION)[0], "session.book", "contact.none", "submit")
-        self.browser.wait("document.querySelectorAll('#receipts button.paper img').length === 2")
+    def take_the_first_task(self):
+        """The demo's first task is to book a haircut."""
+        self.tap("menu.haircut")
+        self.tap(find_haircut(self.wait_kiosk(lambda tree: tree.ids("session."), "the days")))
+        times = self.wait_kiosk(lambda tree: tree.ids("turn."), "the times").ids("turn.")
+        self.tap(times[-1], "session.book")
+        self.submit()
+        self.browser.wait_for("#receipts button.paper img")
         self.tap("nav.end")
         self.wait_synced()
-        self.take("demo")
+        self.take(README, "demo")
 
-        self.browser.click("#staff-page")
+    def take_the_staff_pages(self):
+        self.browser.click("#badges [data-role=head] .sign-in")
         tab, = self.wait_until(lambda: set(self.browser.tabs()) - {self.demo_tab}, "the staff tab")
         self.browser.use_tab(tab)
         self.browser.resize(LAPTOP)
         self.browser.wait_for("body.staff")
-        self.wait_until(self.turn_the_sound_on, "the sound")
-        self.take("staff")
+        for name, path in (("today", ""), ("care", "/ledger/care"), ("screen", "/studio"),
+                           ("figures", "/figures")):
+            self.browser.go(path)
+            self.wait_until(self.turn_the_sound_on, "the sound")
+            self.take(MANUAL, name, *FRAME)
+
+    def test_take_them(self):
+        self.start_demo(*ENGLISH)
+        self.open_page()
+        self.take_the_first_task()
+        self.take_the_staff_pages()
 
     def test_take_the_wizard(self):
-        self.open_wizard("--lang", "en")
+        self.open_wizard(*ENGLISH)
         self.browser.wait("[...document.images].every(picture => picture.naturalWidth)")
         self.browser.click("[value=rest-stop]")
         self.browser.run("scrollTo(0, 0)")
-        self.take("wizard")
+        self.take(README, "wizard")
 
 
 if __name__ == "__main__":

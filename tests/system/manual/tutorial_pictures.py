@@ -18,6 +18,7 @@ DETAILS = {
     "en": {"name": "Hexi Station", "area": "Hexi Village", "address": "1 Bridge Road"},
     "zh": {"name": "河西服务点", "area": "西河镇河西村", "address": "桥头路 1 号"},
 }
+EVENT = {"en": {"name": "手机课堂", "name.en": "Phone class"}, "zh": {"name": "手机课堂"}}
 FRAME = ("-bordercolor", "#999", "-border", "1")
 
 
@@ -86,7 +87,6 @@ class TutorialPictures(WizardTest):
         for step in ("station", "hours", "programmes"):
             if step == "programmes":
                 self.browser.wait_for("#preview img")
-                self.browser.click("label:has(#preview-%s)" % self.lang)
             self.take_page("wizard-" + step)
             self.browser.follow("[value=next]")
         self.browser.follow("main [href*='/admin/enrol']")
@@ -115,26 +115,41 @@ class TutorialPictures(WizardTest):
         self.wait_home(second)
         return second
 
-    def take_the_slip(self, kiosk):
-        shots = []
-        for taps in (("menu.message", "item.go", "field.words.slip"),
-                     ("form.next", "contact.none", "contact.agree"), ("submit",)):
-            for what in taps:
-                kiosk.tap(what)
-            shots.append(self.shoot(kiosk))
-        self.store_screens("message", *shots)
+    def take_the_event(self):
+        browser = self.browser
+        browser.go("/content")
+        browser.follow("a[href^='/counter/content/series/new']")
+        for name, value in {**EVENT[self.lang], "category": "learn", "repeat.weekdays.wed": "1",
+                            "starts": "10:00", "ends": "11:00"}.items():
+            self.answer(name, value)
+        browser.wait_for("#preview img")
+        self.take_page("event")
+        browser.follow(".head [value=publish]")
+        browser.follow("[data-part=publish]")
+        browser.wait("location.pathname.includes('/record/')")
+
+    def take_the_booking(self, kiosk):
+        kiosk.wait(lambda tree: tree.ids("session."), "the event")
+        self.choose_language(kiosk)
+        shots = [self.shoot(kiosk)]
+        kiosk.tap(kiosk.settled().ids("session.")[0])
+        shots.append(self.shoot(kiosk))
+        for what in ("session.book", "contact.none", "submit"):
+            kiosk.tap(what)
+        self.store_screens("booking", *shots, self.shoot(kiosk))
         kiosk.wait(lambda tree: any(slip.is_cut for slip in kiosk.slips()), "the slip")
         slip = pathlib.Path(self.stage.folder, "slip.pbm")
         slip.write_bytes(kiosk.slips()[0].pbm(margin_dots=24))
         self.store("slip", slip, *FRAME)
-        self.hub.wait_report("request")
-        self.browser.go("")
-        self.take_page("today")
+        self.hub.wait_report("booking")
 
     def take_all(self, lang):
         self.lang, self.shots = lang, 0
         self.take_the_wizard()
-        self.take_the_slip(self.take_the_enrolments())
+        kiosk = self.take_the_enrolments()
+        kiosk.end_visit()  # A kiosk takes new content only between visits.
+        self.take_the_event()
+        self.take_the_booking(kiosk)
 
     def test_chinese(self):
         self.take_all("zh")
