@@ -30,6 +30,7 @@ struct news_walk {
     struct walk_move move;
     struct knower all[WALK_TICKETS_MAX];
     const char *place, *kiosk_place; /* The kiosk has the one from before it went offline. */
+    instant kiosk_start;
 };
 
 static void fail(struct news_walk *w, int slip, const char *what)
@@ -400,6 +401,9 @@ static bool make_usual(struct news_walk *w, int slip)
     if (is_new && told->holders[slips].is_unsent) {
         struct knower *one = &w->all[slips];
         one->known.place = w->kiosk_place;
+        if (told->series->bookable.turn_s == 0) { /* The slip of a class names its start. */
+            one->known.time = text_clock(&told->walk.phone.arena, w->kiosk_start);
+        }
         one->known.state = told->holders[slips].was_promised ? "place" : "noted";
         /* What an offline kiosk says of a class is as old as its timetable. */
         one->is_excused = told->series->bookable.turn_s == 0 && told->holders[slips].was_promised;
@@ -641,6 +645,7 @@ void told_news_play(struct told *told)
         int slip = told_pick(told, 0, walk->slips > 0 ? walk->slips - 1 : 0);
         const char *before = walk->history;
         w.kiosk_place = told->is_offline ? w.kiosk_place : w.place;
+        w.kiosk_start = told->is_offline ? w.kiosk_start : told->starts_at;
         walk->history = FORMAT("%s %s:%d", before, move->name, slip);
         if (!move->make(&w, slip)) {
             walk->history = before;
