@@ -84,7 +84,7 @@ class OneForm(test_programmes.StationTest):
             tried += tabs
             for tab in tabs:
                 self.assertEqual(list_links(self.client.get(tab), "sections"), tabs, tab)
-        self.assertIn("/counter/content/series", tried)
+        self.assertIn("/counter/content/notice", tried)
 
     def test_a_first_day(self):
         self.begin(stations.CENTRE)
@@ -104,7 +104,8 @@ class OneForm(test_programmes.StationTest):
 
         before = self.read_objects()
         self.manager.publish(review("new", "1月21日", {
-            "f.name": "讲座", "f.repeat.every": "date", "f.starts": "14:00", "f.ends": "16:00"}))
+            "f.name": "讲座", "f.category": "learn", "f.repeat.every": "date", "f.starts": "14:00",
+            "f.ends": "16:00"}))
         talk, = (name[7:] for name in self.read_objects().keys() - before
                  if name.startswith("series/"))
         seen = review("edit/" + talk, "1月22日", {})

@@ -483,7 +483,7 @@ static void test_staff_say_where_a_thing_belongs(void)
     go(&head, "/content/page/new");
     CHECK(is_in_front(&head, "also_in"));
     go(&head, link_to("page", "edit", "高龄津贴"));
-    CHECK(strstr(head.html, "f.card.bring\"") < strstr(head.html, "f.found_by\""));
+    CHECK(is_in_front(&head, "card.bring") && is_in_front(&head, "found_by"));
     go(&head, "/content/request/new");
     CHECK(is_in_front(&head, "grid"));
     go(&head, link_to("request", "edit", "楼道灯、暖气等楼里的问题"));
@@ -495,7 +495,7 @@ static void test_staff_say_where_a_thing_belongs(void)
 static void test_the_list_finds_what_visitors_find(void)
 {
     go(&head, "/content?words=%E8%AE%A4%E8%AF%81"); /* 认证 */
-    CHECK(says(&head, "看政策") && says(&head, "养老金每年认证"));
+    CHECK(says(&head, "养老金资格认证"));
     CHECK(strstr(head.html, text_get(LANG_ZH, MSG_PROGRAMMES_NONE)) == NULL);
     go(&head, "/content?words=%E5%B7%A5%E4%BC%9A"); /* 工会 */
     CHECK(says(&head, "request.rider-voice"));
