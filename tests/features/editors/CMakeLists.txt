@@ -4,7 +4,8 @@ yizhan_test(test_editors_histories
 yizhan_test(test_editors_order SOURCES test_order.c ../../system/sim/rng.c LINKS objects_fixture)
 yizhan_long_tests(test_editors_cases test_editors_histories test_editors_order)
 yizhan_test(test_editors_home SOURCES test_home.c LINKS objects_fixture)
-yizhan_long_tests(test_editors_home)
+yizhan_test(test_editors_kiosk_draft SOURCES test_kiosk_draft.c LINKS objects_fixture)
+yizhan_long_tests(test_editors_home test_editors_kiosk_draft)
 
 add_test(NAME editors_home_clicks COMMAND ${Python3_EXECUTABLE} -B test_home_clicks.py
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
