@@ -1,5 +1,7 @@
 #include "features/studio/new_promises.h"
 
+#include <string.h>
+
 #include "base/str.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/facts/stated.h"
@@ -175,7 +177,10 @@ const char *new_promises_append(const struct wording *wording, const struct stat
     if (!edit_is_whole(edit) || edit->now == NULL || (promising >> kind & 1U) == 0) {
         return line;
     }
-    line = join(wording, line, say_times(wording, edit));
+    line =
+        join(wording, line,
+             promise_words_fit(kind == CONTENT_REQUEST ? station : NULL, say_times(wording, edit),
+                               instant_of_day(wording->today, 0), wording->arena));
     const json_t *skipped = json_object_get(json_object_get(edit->now, "repeat"), "except");
     if (skipped != NULL) {
         line = join(wording, line,
@@ -194,10 +199,10 @@ const char *new_promises_append(const struct wording *wording, const struct stat
     }
     const json_t *urgencies = json_object_get(edit->now, "urgencies");
     for (size_t i = 0; i < json_array_size(urgencies); i++) {
-        line = join(wording, line,
-                    promise_words_fit(station,
-                                      say_text(wording, json_array_get(urgencies, i), "promise"),
-                                      instant_of_day(wording->today, 0), wording->arena));
+        const char *promise = say_text(wording, json_array_get(urgencies, i), "promise");
+        const char *fitted =
+            promise_words_fit(station, promise, instant_of_day(wording->today, 0), wording->arena);
+        line = join(wording, line, strstr(line, fitted) == NULL ? fitted : "");
     }
     return join(wording, line,
                 kind == CONTENT_LENDABLE ? say_loan(wording, edit->now)

@@ -395,7 +395,7 @@ static void test_a_programme_brings_only_its_own(void)
 
     add("teams.choir-group");
     open_programme(&head, "teams.dance-group", "");
-    CHECK(says(&head, "合唱队 / 舞蹈队") && strstr(head.html, "太极") == NULL);
+    CHECK(says(&head, "<li>舞蹈队</li>") && strstr(head.html, "太极") == NULL);
 }
 
 static void test_repeats_and_rights(void)

@@ -15,6 +15,8 @@ from system.upgrade.users import expect, read_form, submit, text
 
 PAGES_MAX, KINDS_MAX = 25, 15
 EDITOR = 'id="editor"'
+# These need facts about two objects: an event and its broadcast.
+OF_SEVERAL = {"services.live-room"}
 REST = '<details class="fold the-rest"'
 # Every page that the menus of release 0.8 led to at a new centre, except for those of the figures.
 FORMER_PAGES = """/requests /guests /ledger/corrections /tell /shelf /ledger/cards /ledger/alarm
@@ -190,26 +192,45 @@ class Forms(MenuTest):
         self.assertEqual(self.find("service", "便民理发")["ref"], event["id"])
         expect(self.open("programmes/services.haircut/stop"), "随时可以再开")
 
-    def test_each_ready_made_form_can_be_published(self):
-        """Each programme on offer is opened, and those with the editor's form are sent."""
+    def test_a_canteen_is_asked_for_its_price_and_keeps_its_deadline(self):
+        typed = {"repeat.weekdays.thu": "1", "starts": "11:30", "ends": "13:00"}
+        form = expect(self.send(self.open("programmes/form/series.canteen"), typed), 'id="error-cost"')
+        self.manager.publish(self.send(form, {"cost": "每份 12 元"}))
+        self.assertEqual(self.find("series", "老年食堂")["closes_minutes"], (8 + 11) * 60 + 30)
+
+    def fill_blanks(self, form):
+        """Answers what a ready-made form asks of the station. The form must insist on that."""
+        asked = re.findall(r'id="error-([^"]*)"', text(submit(self.client, form, EDITOR, {"do": "check"})))
+        answers = {"when": "每周四上午", "cost": "5 元", "repeat.from": "1月18日", "repeat.until": "2月26日"}
+        typed = {path: answers[path] for path in asked if path in answers}
+        typed.update({path + ".thu": "1" for path in asked if re.fullmatch(r"fields.*weekdays", path)})
+        if "starts" in asked:
+            typed.update({"repeat.weekdays.thu": "1", "repeat.dates": "1月21日", "starts": "9:00",
+                          "ends": "11:00"})
+        return typed
+
+    def test_each_ready_made_thing_opens_as_its_form(self):
+        """An event, a service or a form opens as the editor's form, and the rest lists names."""
         links = {link for group in self.open("content").links if "group=" in group
                  for link in self.client.get(group).links if "/programmes/form/" in link}
+        keys = sorted(re.search(r"/form/([^?]*)", link)[1] for link in links)
         opened = 0
-        for link in sorted(links)[::16 if sampling.IS_SAMPLE else 1]:
-            form = self.client.get(link)
-            self.assertEqual(form.status, 200, link)
-            if EDITOR in text(form):
-                with self.subTest(link):
-                    times = {"repeat.weekdays.thu": "1", "repeat.dates": "1月21日", "starts": "9:00",
-                             "ends": "11:00"} if 'name="f.closes_minutes' in text(form) else {}
-                    review = self.send(form, times)
-                    if EDITOR in text(review):  # A warning stops the form once.
-                        self.assertNotIn('id="problems"', text(review), read_words(
-                            cut(text(review), 'class="error"', "</p>")))
-                        review = self.send(review, {})
-                    expect(review, 'data-part="publish"')
-                    opened += 1
-        print(f"\n{opened} of the {len(links)} programmes on offer were sent as a filled form")
+        for key in keys[::16 if sampling.IS_SAMPLE else 1]:
+            with self.subTest(key):
+                form = self.open("programmes/form/" + key)
+                self.assertEqual(form.status, 200)
+                self.assertNotIn("<dt", text(form))
+                if not re.match(r"(series|services|requests)\.", key) or key in OF_SEVERAL:
+                    continue
+                self.assertTrue(EDITOR in text(form), "no filled form")
+                review = self.send(form, self.fill_blanks(form))
+                if EDITOR in text(review):  # A warning stops the form once.
+                    self.assertFalse('id="problems"' in text(review), read_words(
+                        cut(text(review), 'class="error"', "</p>")))
+                    review = self.send(review, {})
+                expect(review, 'data-part="publish"')
+                opened += 1
+        print(f"\n{opened} of the {len(keys)} programmes on offer were sent as a filled form")
         self.assertGreater(opened, 0)
 
 

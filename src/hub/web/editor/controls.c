@@ -393,6 +393,8 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
     if (str_equal(rule->key, "promise") && !str_equal(sheet_fit_words(sheet, level, day), day)) {
         box.hint = text_get(sheet->lang, MSG_HOURS_PROMISE_FITTED);
     }
+    box.is_required =
+        box.is_required || (sheet->asked != NULL && key_list_has(sheet->asked, box.path));
     if (control == CONTROL_TEXTS || control == CONTROL_LINES) {
         box.note = text_get(sheet->lang, MSG_EDITOR_ONE_A_LINE);
     }

@@ -136,18 +136,36 @@ static void put_days(struct sheet *sheet, struct html *html, const char *chosen)
     html_select_end(html, &field);
 }
 
+/* Turns the deadline's minutes into the days before and a time. Returns false if it cannot. */
+static bool spell_deadline(const struct sheet *sheet, const char **day, const char **time)
+{
+    int32_t minutes = read_number(sheet, CLOSES, DAYS_MOST * DAY_MINUTES), starts = 0;
+    if (minutes == 0 || !read_minute(sheet, "starts", &starts)) {
+        return false;
+    }
+    int32_t days = (minutes - starts + DAY_MINUTES - 1) / DAY_MINUTES;
+    *day = text_number(sheet->arena, days);
+    *time = moment_write_time((days * DAY_MINUTES + starts - minutes) * MINUTE_S, sheet->arena);
+    return true;
+}
+
+void sheet_spell_eve(struct sheet *sheet)
+{
+    const char *day = NULL, *time = NULL;
+    if (spell_deadline(sheet, &day, &time) && !str_equal(day, "0")) {
+        values_set(sheet->values, CLOSES, "");
+        values_set(sheet->values, CLOSES_DAY, day);
+        values_set(sheet->values, CLOSES_TIME, time);
+    }
+}
+
 /* Minutes that cannot be shown as a day and a time keep the key's own field. */
 static bool put_deadline(struct sheet *sheet, struct html *html)
 {
     const char *day = get(sheet, CLOSES_DAY), *time = get(sheet, CLOSES_TIME);
-    int32_t minutes = read_number(sheet, CLOSES, DAYS_MOST * DAY_MINUTES), starts = 0;
-    if (get(sheet, CLOSES)[0] != '\0' && !str_equal(get(sheet, CLOSES), "0")) {
-        if (minutes == 0 || !read_minute(sheet, "starts", &starts)) {
-            return false;
-        }
-        int32_t days = (minutes - starts + DAY_MINUTES - 1) / DAY_MINUTES;
-        day = text_number(sheet->arena, days);
-        time = moment_write_time((days * DAY_MINUTES + starts - minutes) * MINUTE_S, sheet->arena);
+    if (get(sheet, CLOSES)[0] != '\0' && !str_equal(get(sheet, CLOSES), "0") &&
+        !spell_deadline(sheet, &day, &time)) {
+        return false;
     }
     html_write(html, "<div class=\"key-pair\"><div>");
     put_days(sheet, html, day);

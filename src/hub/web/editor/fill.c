@@ -214,19 +214,6 @@ const char *sheet_rearrange(struct sheet *sheet, const char *command)
                      command + len + (command[len] == ':'));
 }
 
-static bool is_chosen(const struct sheet *sheet, const char *path)
-{
-    const char *name = NULL;
-    json_t *value = NULL;
-    json_object_foreach(sheet->values, name, value)
-    {
-        if (values_is_within(name, path)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool needs_text(const struct shape *shape)
 {
     for (size_t i = 0; i < shape->len; i++) {
@@ -257,7 +244,7 @@ static bool prune(struct sheet *sheet, struct level level)
                 is_typed || json_object_get(sheet->values, path) != NULL ||
                 json_object_get(sheet->values, values_path(sheet->arena, path, "en")) != NULL;
         } else if (choices_count && control != CONTROL_ENTRIES && control != CONTROL_STRING) {
-            is_typed = is_typed || is_chosen(sheet, path);
+            is_typed = is_typed || values_has_any(sheet->values, path);
         }
         size_t n = control == CONTROL_ENTRIES ? sheet_count(sheet, level, rule) : 0;
         for (size_t k = n; k-- > 0;) {

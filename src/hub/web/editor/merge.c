@@ -8,15 +8,7 @@
 static void refill(struct sheet *sheet, const char *path, const struct rule *rule,
                    const json_t *value)
 {
-    const char *name = NULL;
-    json_t *text = NULL;
-    void *next = NULL;
-    json_object_foreach_safe(sheet->values, next, name, text)
-    {
-        if (values_is_within(name, path)) {
-            json_object_del(sheet->values, name);
-        }
-    }
+    values_clear(sheet->values, path);
     sheet_fill_key(sheet, sheet->values, path, rule, value);
 }
 

@@ -18,6 +18,7 @@
 #include "hub/form/form.h"
 #include "hub/web/editor/editor.h"
 #include "hub/web/editor/place.h"
+#include "hub/web/editor/ready_made.h"
 #include "hub/web/editor/service_form.h"
 #include "hub/web/editor/sheet.h"
 #include "hub/web/frame.h"
@@ -75,29 +76,6 @@ static const struct studio *find_studio(const struct editor_place *place)
     return place->ready_made != NULL ? place->ready_made->trial : place->sitting->studio;
 }
 
-/* Clears the days and hours that a ready-made event took from its template, so that the form asks
- * for them. The booking rules that depend on them are cleared too, to be derived as for a new
- * event. */
-static void forget_times(struct sheet *sheet)
-{
-    const char *name = NULL;
-    json_t *value = NULL;
-    void *next = NULL;
-    char today[DATE_TEXT_SIZE];
-    bool is_dated = str_equal(values_get(sheet->values, "repeat.every"), "date");
-    json_object_foreach_safe(sheet->values, next, name, value)
-    {
-        if (values_is_within(name, "repeat") ||
-            key_list_has("starts ends kiosk_places opens_days", name)) {
-            json_object_del(sheet->values, name);
-        }
-    }
-    date_write(sheet->today, today);
-    values_set(sheet->values, "repeat.every", is_dated ? "date" : "week");
-    values_set(sheet->values, "repeat.from", today);
-    values_set(sheet->values, "repeat.skip_holidays", "1");
-}
-
 static json_t *get_original(const struct editor_place *place, const struct shape *shape)
 {
     json_t *object =
@@ -150,9 +128,7 @@ static struct sheet *open_sheet(const struct editor_place *place, const char *se
         if (sheet->kind == CONTENT_NOTICE && sent[0] == '\0') {
             sheet_fill_outage(sheet);
         }
-        if (sheet->kind == CONTENT_SERIES && place->ready_made != NULL) {
-            forget_times(sheet);
-        }
+        ready_made_clear(place, sheet);
         service_form_fill(place, sheet);
         json_object_update(sheet->values, typed);
         json_decref(typed);
@@ -250,6 +226,7 @@ static struct preview_subject try_sheet(const struct editor_place *place, struct
             sheet->warnings[sheet->warnings_len++] = (struct sheet_problem){path, text, false};
         }
     }
+    ready_made_check(place, sheet, true);
     if (lacks_words(sheet, object)) {
         sheet_add_problem(sheet, "zh", text_get(sheet->lang, MSG_LEDGER_MISSING));
     }
@@ -586,6 +563,7 @@ static enum counter_next put_page(const struct editor_place *place, struct sheet
         struct markup notices = html_cut(&html, mark);
         form = html_format(&html, "<div class=\"stack\">%s%s</div>", notices, form);
     }
+    html_write(&html, "%s", place->ready_made != NULL ? place->ready_made->notices : MARKUP(""));
     put_notices(sheet, &html, draft);
     html_write(
         &html, "<div%a>%s",
@@ -645,6 +623,9 @@ enum counter_next editor_show_form(const struct editor_place *place)
     sheet->problems_len = checked != NULL && is_typed ? sheet->problems_len : conflicts;
     /* A new object's warnings wait until it is sent, as its errors do. */
     sheet->warnings_len = sheet->is_new && checked == NULL ? 0 : sheet->warnings_len;
+    if (checked == NULL) {
+        ready_made_check(place, sheet, false);
+    }
     sheet->focus =
         sheet->problems_len > 0 ? sheet->problems[0].path
         : sheet->is_new && !is_typed && place->kind != CONTENT_LOOK && !lists_notices(place)

@@ -19,6 +19,8 @@ struct editor_ready_made {
     const struct studio *trial; /* has those objects */
     const char *path, *follow;  /* the form's address and that of its preview, after COUNTER_ROOT */
     const char *title;
+    const char *asked;     /* the keys that the station must fill in, with spaces between them */
+    struct markup notices; /* about what else the programme changes */
 };
 
 struct editor_place {

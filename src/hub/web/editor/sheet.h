@@ -45,6 +45,7 @@ struct sheet {
     size_t problems_len;
     struct sheet_problem warnings[SHEET_WARNINGS_MAX]; /* these do not prevent saving */
     size_t warnings_len;
+    const char *asked; /* the paths of optional keys that this form requires, or NULL */
     const char *focus; /* the first field at or below this path gets the focus; NULL: none does */
     size_t marks;      /* counts the problems and the focus as they are written */
 };
@@ -142,6 +143,8 @@ void sheet_read_implied_flag(struct level level, json_t *object);
 bool sheet_is_fresh(const struct sheet *sheet);
 /* Turns the deadline, the people of a turn and a listed place into the values of their keys. */
 void sheet_settle_event(struct sheet *sheet);
+/* Moves a deadline on an earlier day into its day and time, so that it outlasts a new start. */
+void sheet_spell_eve(struct sheet *sheet);
 /* Adds what follows from an event's keys, and the problems of fields that could not be settled. */
 void sheet_read_event(struct sheet *sheet, json_t *event);
 /* Whether the key is an event's place, whose control includes the English. */

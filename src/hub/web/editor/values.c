@@ -124,3 +124,29 @@ void values_remove(json_t *values, const char *list, size_t place, struct arena 
 {
     renumber(values, list, place, true, arena);
 }
+
+bool values_has_any(json_t *values, const char *path)
+{
+    const char *name = NULL;
+    json_t *value = NULL;
+    json_object_foreach(values, name, value)
+    {
+        if (values_is_within(name, path)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void values_clear(json_t *values, const char *path)
+{
+    const char *name = NULL;
+    json_t *value = NULL;
+    void *next = NULL;
+    json_object_foreach_safe(values, next, name, value)
+    {
+        if (values_is_within(name, path)) {
+            json_object_del(values, name);
+        }
+    }
+}

@@ -37,5 +37,8 @@ size_t values_count(const json_t *values, const char *list, size_t most, struct 
 /* Exchanges the entry at this place with the next one. */
 void values_swap(json_t *values, const char *list, size_t place, struct arena *arena);
 void values_remove(json_t *values, const char *list, size_t place, struct arena *arena);
+/* Both are about the field at this path and the fields below it. */
+bool values_has_any(json_t *values, const char *path);
+void values_clear(json_t *values, const char *path);
 
 #endif

@@ -86,6 +86,9 @@ bool programme_add(const struct programme_page *page, struct programme_addition 
 /* A new form must not promise somebody at hours when the station cannot be reached, and a new
  * report promises no more than the station's other reports. */
 void programme_fit_to_hours(const struct programme_page *page, struct programme_addition *added);
+/* Warns of a new home screen, of other programmes that restart, and of tiles without room. */
+void programme_put_effects(const struct programme_page *page, struct html *html,
+                           const struct addition *addition);
 void programme_addition_fini(struct programme_addition *added);
 
 /* Whether the text has these words, whatever their case. */

@@ -3,51 +3,41 @@
 #include <string.h>
 
 #include "core/content/diff/shared.h"
-#include "core/content/load/key_forms.h"
 #include "hub/web/programmes/page.h"
 
-/* Whether the front of the editor's form insists on an answer, or can do without one. */
-static bool has_field(const struct question *question)
-{
-    enum content_kind kind = question->example->section->kind;
-    const char *asked = kind == CONTENT_SERIES    ? "repeat repeat.dates starts where"
-                        : kind == CONTENT_SERVICE ? "where"
-                                                  : "";
-    return !question->is_required || key_list_has(asked, node_word(question->entry, "key"));
-}
+struct subject {
+    const struct example *example; /* NULL if no single form will do */
+    const char *asked;             /* see struct editor_ready_made */
+};
 
-/* Returns the one example that the programme asks about, or NULL if no single form will do. */
-static const struct example *find_subject(const struct programme_page *page)
+/* The subject is the object that the programme's questions are about, or else its first one. */
+static struct subject find_subject(const struct programme_page *page)
 {
     struct questions questions = questions_list(&page->examples, page->programme, page->turn->lang);
-    const struct example *subject = NULL;
-    for (const struct question *one = questions.all; one < questions.all + questions.n; one++) {
-        if (!has_field(one) ||
-            (one->type != QUESTION_NAME && subject != NULL && one->example != subject)) {
-            return NULL;
-        }
-        subject = one->type != QUESTION_NAME ? one->example : subject;
-    }
-    if (subject == NULL) {
-        subject = examples_find(&page->examples, page->programme->takes->first->text, NULL);
-    }
+    const struct example *example =
+        questions.n > 0 && questions.all[0].type != QUESTION_NAME
+            ? questions.all[0].example
+            : examples_find(&page->examples, page->programme->takes->first->text, NULL);
     const uint64_t kinds = KIND(SERIES) | KIND(SERVICE) | KIND(REQUEST);
-    return (kinds >> subject->section->kind & 1U) != 0 && subject->own != NULL ? subject : NULL;
+    bool has_form = (kinds >> example->section->kind & 1U) != 0 && example->own != NULL;
+    const char *asked = "";
+    for (const struct question *one = questions.all; one < questions.all + questions.n; one++) {
+        if (one->is_required) {
+            has_form = has_form && one->example == example;
+            asked = arena_printf(page->turn->arena, "%s %s", asked, node_word(one->entry, "key"));
+        }
+    }
+    return (struct subject){has_form ? example : NULL, asked};
 }
 
-/* The page with the questions warns of a tile without room, a new home screen, and of other
- * programmes that restart. */
-static bool has_side_effects(const struct programme_page *page, const struct addition *addition)
+static struct markup make_notices(const struct programme_page *page,
+                                  const struct addition *addition)
 {
-    bool has = json_array_size(addition->left_out) > 0 ||
-               (copy_menu(page->installer.content, "resident") == NULL &&
-                copy_menu(addition->content, "resident") != NULL);
-    for (const struct installed *row = page->list.all; row < page->list.all + page->list.len;
-         row++) {
-        const json_t *record = origin_find(addition->content, page->installer.station, row->key);
-        has = has || (row->is_stopped && record != row->origin);
-    }
-    return has;
+    struct html html = {page->turn->arena, page->turn->store, .lang = page->turn->lang};
+    programme_put_effects(page, &html, addition);
+    struct markup notices = html_cut(&html, 0);
+    (void)html_end(&html);
+    return notices;
 }
 
 static enum counter_next go_to_questions(const struct programme_page *page)
@@ -55,16 +45,21 @@ static enum counter_next go_to_questions(const struct programme_page *page)
     return turn_go(page->turn, programme_address(page, page->key, "") + strlen(COUNTER_ROOT));
 }
 
-static enum counter_next handle_form(const struct programme_page *page, const json_t *after,
-                                     const struct example *subject,
+static enum counter_next handle_form(const struct programme_page *page,
+                                     const struct addition *addition, struct subject found,
                                      enum counter_next (*handle)(const struct editor_place *))
 {
     struct turn *turn = page->turn;
+    const json_t *after = addition->content;
+    const struct example *subject = found.example;
     struct studio *trial = objects_open_trial(page->place.sitting->studio, turn->store, after);
     const struct editor_ready_made ready_made = {
-        trial, arena_printf(turn->arena, PROGRAMMES_FORM "%s", page->key),
+        trial,
+        arena_printf(turn->arena, PROGRAMMES_FORM "%s", page->key),
         arena_printf(turn->arena, PROGRAMMES_FOLLOW "%s", page->key),
-        text_fmt(turn->arena, turn->lang, MSG_PROGRAMMES_ADD_TITLE, page->programme->name)};
+        text_fmt(turn->arena, turn->lang, MSG_PROGRAMMES_ADD_TITLE, page->programme->name),
+        found.asked,
+        make_notices(page, addition)};
     struct editor_place place = page->place;
     place.kind = subject->section->kind;
     place.page = EDITOR_EDIT;
@@ -105,12 +100,12 @@ programme_handle_ready_made(struct turn *turn,
     }
     programme_fit_to_hours(&page, &added);
     const json_t *after = added.addition.content;
-    const struct example *subject = find_subject(&page);
+    struct subject subject = find_subject(&page);
     bool is_plain =
-        subject != NULL && !has_side_effects(&page, &added.addition) &&
+        subject.example != NULL &&
         objects_try_batch(page.place.sitting->studio, after, turn->lang, turn->arena).n == 0;
     enum counter_next next =
-        is_plain ? handle_form(&page, after, subject, handle) : go_to_questions(&page);
+        is_plain ? handle_form(&page, &added.addition, subject, handle) : go_to_questions(&page);
     programme_addition_fini(&added);
     return next;
 }

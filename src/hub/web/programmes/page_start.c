@@ -132,6 +132,17 @@ static void put_promises(const struct programme_page *page, struct html *html,
     json_decref(before);
 }
 
+void programme_put_effects(const struct programme_page *page, struct html *html,
+                           const struct addition *addition)
+{
+    if (copy_menu(page->installer.content, "resident") == NULL &&
+        copy_menu(addition->content, "resident") != NULL) {
+        html_notice(html, "warn", html_say(html, MSG_PROGRAMMES_NEW_HOME));
+    }
+    programme_put_others(page, html, addition->content, MSG_PROGRAMMES_RESTART_OTHERS);
+    promises_put_left_out(html, addition);
+}
+
 /* A record that was edited in a file may no longer have the programme's objects. */
 static bool is_lost(const struct programme_page *page, const json_t *after)
 {
@@ -157,11 +168,7 @@ static enum counter_next show(const struct programme_page *page, const struct st
         if (can_add && programme_take_field(page, "seen") && !programme_take_field(page, "look")) {
             html_outcome(&html, "warn", html_say(&html, MSG_PROGRAMMES_AGAIN));
         }
-        if (copy_menu(page->installer.content, "resident") == NULL &&
-            copy_menu(after, "resident") != NULL) {
-            html_notice(&html, "warn", html_say(&html, MSG_PROGRAMMES_NEW_HOME));
-        }
-        programme_put_others(page, &html, after, MSG_PROGRAMMES_RESTART_OTHERS);
+        programme_put_effects(page, &html, &start->added.addition);
         html_write(&html, "<div class=\"split wide\"><div class=\"stack\">");
         put_promises(page, &html, &start->added.addition);
         html_write(&html, "</div>");

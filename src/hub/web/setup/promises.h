@@ -1,12 +1,14 @@
-/* Shows what a change of content will promise the public. The sentences are taken from the objects
- * by the table of keys, so a new key is shown unless it is listed as technical. */
+/* Lists by name what an addition of programmes brings. Each object has the promises that a review
+ * would name, and its other texts are in a fold. */
 #ifndef HUB_WEB_SETUP_PROMISES_H
 #define HUB_WEB_SETUP_PROMISES_H
 
 #include "hub/html/components.h"
 #include "service/setup/installer.h"
 
-/* Writes a card for each object that is new or has grown. `before` NULL: all of them are new. */
+/* Warns of each tile that has found no room on its home screen. */
+void promises_put_left_out(struct html *html, const struct addition *addition);
+/* Writes a row for each object that is new or has grown. `before` NULL: all of them are new. */
 void promises_put(struct html *html, const json_t *before, const struct addition *addition);
 
 #endif

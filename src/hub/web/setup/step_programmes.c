@@ -296,6 +296,7 @@ void step_put_promises(struct wizard *wizard, struct html *html)
     if (trial.station != NULL) {
         remove_other_forms(&trial);
         json_array_clear(trial.made.reused);
+        promises_put_left_out(html, &trial.made);
         promises_put(html, NULL, &trial.made);
     } else {
         html_notice(html, "bad", html_say(html, MSG_SETUP_FAILURE_UNFIT));

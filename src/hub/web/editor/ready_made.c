@@ -1,0 +1,84 @@
+#include "hub/web/editor/ready_made.h"
+
+#include <string.h>
+
+#include "base/str.h"
+
+/* Returns the path of the field for an asked key. Returns NULL if the example's value may stay, if
+ * the event form insists on a value by itself, or if the key no longer applies. */
+static const char *find_field(const struct sheet *sheet, const char *key)
+{
+    if (key_list_has("where repeat repeat.dates starts", key)) {
+        return sheet->kind == CONTENT_SERVICE && str_equal(key, "starts") ? "when" : NULL;
+    }
+    if (!str_starts(key, "fields.")) {
+        bool is_dated = str_equal(values_get(sheet->values, "repeat.every"), "date");
+        return is_dated && str_starts(key, "repeat.") ? NULL : key;
+    }
+    const struct rule *fields = rule_find(sheet->shape, "fields");
+    const char *last = strrchr(key, '.') + 1;
+    for (size_t i = 0; i < sheet_count(sheet, sheet_top(sheet), fields); i++) {
+        struct level entry = sheet_entry(sheet, sheet_top(sheet), fields, i);
+        const char *id = sheet_value(sheet, entry, "id");
+        if (str_equal(key, arena_printf(sheet->arena, "fields.%s.%s", id, last)) &&
+            sheet_applies(sheet, entry, rule_find(entry.shape, last))) {
+            return sheet_path(sheet, entry, last);
+        }
+    }
+    return NULL;
+}
+
+/* The booking rules that depend on the days and hours are derived as for a new event. */
+static void clear_times(struct sheet *sheet)
+{
+    char today[DATE_TEXT_SIZE];
+    bool is_dated = str_equal(values_get(sheet->values, "repeat.every"), "date");
+    sheet_spell_eve(sheet);
+    for (const char *keys = "repeat starts ends kiosk_places opens_days", *key;
+         (key = key_list_next(&keys, sheet->arena)) != NULL;) {
+        values_clear(sheet->values, key);
+    }
+    date_write(sheet->today, today);
+    values_set(sheet->values, "repeat.every", is_dated ? "date" : "week");
+    values_set(sheet->values, "repeat.from", today);
+    values_set(sheet->values, "repeat.skip_holidays", "1");
+}
+
+void ready_made_clear(const struct editor_place *place, struct sheet *sheet)
+{
+    if (place->ready_made == NULL) {
+        return;
+    }
+    if (sheet->kind == CONTENT_SERIES) {
+        clear_times(sheet);
+    }
+    for (const char *keys = place->ready_made->asked, *key;
+         (key = key_list_next(&keys, sheet->arena)) != NULL;) {
+        const char *path = find_field(sheet, key);
+        if (path != NULL) {
+            values_clear(sheet->values, path);
+        }
+    }
+}
+
+void ready_made_check(const struct editor_place *place, struct sheet *sheet, bool are_problems)
+{
+    const char *missing = text_get(sheet->lang, MSG_LEDGER_MISSING);
+    sheet->asked = "";
+    for (const char *keys = place->ready_made != NULL ? place->ready_made->asked : "", *key;
+         (key = key_list_next(&keys, sheet->arena)) != NULL;) {
+        const char *path = find_field(sheet, key);
+        if (path == NULL) {
+            continue;
+        }
+        sheet->asked = arena_printf(sheet->arena, "%s%s ", sheet->asked, path);
+        if (values_has_any(sheet->values, path)) {
+            continue;
+        }
+        if (are_problems) {
+            sheet_add_problem(sheet, path, missing);
+        } else if (sheet->warnings_len < SHEET_WARNINGS_MAX) {
+            sheet->warnings[sheet->warnings_len++] = (struct sheet_problem){path, missing, false};
+        }
+    }
+}
