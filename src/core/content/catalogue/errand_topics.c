@@ -1,11 +1,14 @@
 /* Sorts a station's errands into the topics that kiosk and phone list. */
-#include <stdlib.h>
 #include <string.h>
 
+#include "base/hash.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/errands.h"
 #include "core/i18n/text.h"
+
+/* Errands resemble each other only by a word of at least three Chinese characters. */
+enum { LEAST_BYTES = 9, CHAINS = 1024 };
 
 /* An errand with its own topic and, in `also`, an optional second one. Offices group errands by
  * department, where residents do not look, so an imported errand is also listed in the topic of the
@@ -13,14 +16,15 @@
 struct placed_errand {
     const struct page *page;
     struct errand_topic *own, *also;
+    struct placed_errand *next; /* in its chain of confirmed errands */
 };
 
 struct grouping {
     struct errand_topic *topics, rest;
     size_t topics_len;
     struct placed_errand *places;     /* one for each page of the catalogue */
-    struct placed_errand **confirmed; /* sorted by name */
-    size_t confirmed_len;
+    struct placed_errand **confirmed; /* chains, by the hash of a name's beginning */
+    bool has_confirmed;
 };
 
 static struct errand_topic *enter_topic(struct grouping *grouping, const struct page *page)
@@ -52,10 +56,10 @@ static const char *get_name(const struct placed_errand *place)
     return text_in(place->page->name, LANG_ZH);
 }
 
-static int compare_placed(const void *a, const void *b)
+/* Returns the chain for the names that begin like this text, which has at least LEAST_BYTES. */
+static struct placed_errand **find_chain(struct grouping *grouping, const char *text)
 {
-    return strcmp(get_name(*(struct placed_errand *const *)a),
-                  get_name(*(struct placed_errand *const *)b));
+    return &grouping->confirmed[hash_words(HASH_BEGIN, text, LEAST_BYTES) % CHAINS];
 }
 
 static size_t measure_chinese(const char *text, size_t most)
@@ -70,26 +74,17 @@ static size_t measure_chinese(const char *text, size_t most)
 /* Lists in the topic each confirmed errand whose name begins with one of the Chinese words. */
 static void list_similar(struct grouping *grouping, const char *words, struct errand_topic *topic)
 {
-    enum { LEAST_BYTES = 9 };
     const char *end = words + strlen(words);
     for (size_t len = 0; words<end; words += len> 0 ? len : 1) {
         len = measure_chinese(words, (size_t)(end - words));
         if (len < LEAST_BYTES) {
             continue;
         }
-        size_t low = 0;
-        for (size_t high = grouping->confirmed_len; low < high;) {
-            size_t middle = (low + high) / 2;
-            if (strncmp(get_name(grouping->confirmed[middle]), words, len) < 0) {
-                low = middle + 1;
-            } else {
-                high = middle;
+        for (struct placed_errand *place = *find_chain(grouping, words); place != NULL;
+             place = place->next) {
+            if (strncmp(get_name(place), words, len) == 0) {
+                list_also(place, topic);
             }
-        }
-        for (; low < grouping->confirmed_len &&
-               strncmp(get_name(grouping->confirmed[low]), words, len) == 0;
-             low++) {
-            list_also(grouping->confirmed[low], topic);
         }
     }
 }
@@ -104,12 +99,14 @@ static void place_errands(struct grouping *grouping, const struct catalogue *cat
             place->own = enter_topic(grouping, &pages[i]);
             place->page = errands_is_shown(&pages[i], station) ? &pages[i] : NULL;
         }
-        if (place->page != NULL && pages[i].card.checked != 0) {
-            grouping->confirmed[grouping->confirmed_len++] = place;
+        if (place->page != NULL && pages[i].card.checked != 0 &&
+            strnlen(get_name(place), LEAST_BYTES) == LEAST_BYTES) {
+            struct placed_errand **chain = find_chain(grouping, get_name(place));
+            place->next = *chain;
+            *chain = place;
+            grouping->has_confirmed = true;
         }
     }
-    qsort(grouping->confirmed, grouping->confirmed_len, sizeof(struct placed_errand *),
-          compare_placed);
     /* Second topics are assigned by replacement first, because that is more reliable than a similar
      * name. */
     for (int by_name = 0; by_name <= 1; by_name++) {
@@ -120,7 +117,7 @@ static void place_errands(struct grouping *grouping, const struct catalogue *cat
             }
             if (!by_name) {
                 list_also(&grouping->places[errands_resolve(&pages[i], station) - pages], topic);
-            } else if (grouping->confirmed_len > 0) {
+            } else if (grouping->has_confirmed) {
                 const char *name = text_in(pages[i].name, LANG_ZH);
                 list_similar(grouping, errands_shorten_name(name, arena), topic);
                 list_similar(grouping, text_in(pages[i].found_by, LANG_ZH), topic);
@@ -174,7 +171,7 @@ const struct errand_topic *errands_group(const struct catalogue *catalogue, cons
         .topics = arena_array(arena, len + 1, sizeof(struct errand_topic)),
         .rest.name = {text_get(LANG_ZH, MSG_ERRANDS_OTHER), text_get(LANG_EN, MSG_ERRANDS_OTHER)},
         .places = arena_array(arena, len + 1, sizeof(struct placed_errand)),
-        .confirmed = arena_array(arena, len + 1, sizeof(struct placed_errand *))};
+        .confirmed = arena_array(arena, CHAINS, sizeof(struct placed_errand *))};
     place_errands(&grouping, catalogue, station, arena);
     fill_topics(&grouping, len, arena);
     grouping.topics[grouping.topics_len] = grouping.rest;
