@@ -276,7 +276,7 @@ static enum status running_start(struct hub_data *data, const struct settings *s
 {
     enum status status =
         hub_open(data->store, &data->keys, env, settings->public_url, &out->hub, why, why_size);
-    out->parsed_rows = parsed_rows_create();
+    out->parsed_rows = parsed_rows_create_lasting();
     store_share_rows(data->store, out->parsed_rows);
     struct store_options reading = {.mechanisms = store_mechanisms(data->store),
                                     .path = settings->db,

@@ -43,7 +43,7 @@ static bool rows_load(const struct mechanism *const *features, const json_t *obj
             return false;
         }
     }
-    return catalogue_load_objects(features, objects, revision, arena, out) == OK;
+    return catalogue_load_objects(features, objects, NULL, revision, arena, out) == OK;
 }
 
 int64_t publication_last_load(struct store *store)

@@ -87,12 +87,13 @@ static bool write_changed(struct store *store, const json_t *old, const json_t *
 static json_t *read_copy(struct store *store, bool is_whole)
 {
     json_t *copy = json_object();
-    struct query *query = db_query(store->db,
-                                   "SELECT kind, id, body FROM content WHERE ?1 <> 0"
-                                   " OR kind IN('series', 'room', 'change', 'notice', 'calendar',"
-                                   "  'station', 'duty')"
-                                   " ORDER BY kind, id",
-                                   "i", (int64_t)is_whole);
+    struct query *query =
+        is_whole ? db_query(store->db, "SELECT kind, id, body FROM content ORDER BY kind, id", "")
+                 : db_query(store->db,
+                            "SELECT kind, id, body FROM content WHERE kind IN('series', 'room',"
+                            " 'change', 'notice', 'calendar', 'station', 'duty')"
+                            " ORDER BY kind, id",
+                            "");
     while (query_next(query)) {
         char name[THING_NAME_SIZE];
         struct content_row row = {query_text(query, 0), query_text(query, 1), query_text(query, 2)};

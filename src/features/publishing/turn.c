@@ -46,11 +46,12 @@ static size_t find_removal(const struct publication_row *row, const struct publi
 }
 
 /* Returns a copy that also has the retired programmes which the row edits. It does not have one
- * that the row creates anew. The caller owns the copy. */
+ * that the row creates anew. The caller owns a reference, and must not change the copy. */
 static json_t *add_retired(struct turning turning, const struct publication_row *row,
                            struct publication_rows others, const json_t *before)
 {
-    json_t *copy = json_copy((json_t *)before);
+    json_t *copy =
+        turn_begin_reads_settled(row) ? json_copy((json_t *)before) : json_incref((json_t *)before);
     for (size_t i = 0; turning.has_dates && i < json_array_size(row->edits); i++) {
         struct edit edit = edit_at(row->edits, i);
         struct thing object = {edit.thing.kind, edit.thing.id, "", ""};
@@ -104,7 +105,7 @@ static json_t *remove_retired(struct turning turning, const struct publication_r
                               struct publication_rows others, const json_t *before, json_t *lifted,
                               json_t *after)
 {
-    json_t *added = edits_between(turning.features, before, lifted);
+    json_t *added = lifted != before ? edits_between(turning.features, before, lifted) : NULL;
     for (size_t i = 0; i < json_array_size(added); i++) {
         struct edit removal = {.thing = edit_at(added, i).thing};
         removal.was = copy_object(after, removal.thing.kind, removal.thing.id);

@@ -101,7 +101,7 @@ static void put_season(struct maker *maker, const json_t *copy, const json_t *se
 /* Returns the draft's content with the seasons of planned publications. The caller owns it. */
 static json_t *add_planned_seasons(const struct studio *studio)
 {
-    json_t *copy = json_copy(studio->copy);
+    json_t *copy = json_incref(studio->copy);
     for (size_t r = 0; r < studio->records_n; r++) {
         const struct publication *one = &studio->records[r].publication;
         bool is_planned = one->state <= PUBLICATION_PLANNED && !one->is_going_back &&
@@ -111,7 +111,10 @@ static json_t *add_planned_seasons(const struct studio *studio)
             struct edit edit = edit_at(edits, i);
             if (thing_kind(&edit.thing) == CONTENT_SEASON && edit_is_whole(&edit) &&
                 edit.was == NULL) {
-                (void)edit_apply(copy, &edit);
+                json_t *extended = json_copy(copy);
+                (void)edit_apply(extended, &edit);
+                json_decref(copy);
+                copy = extended;
             }
         }
         json_decref(edits);

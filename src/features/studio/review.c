@@ -586,6 +586,13 @@ static void put_stale_sentences(struct maker *maker)
 static void put_stale_choices(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
+    bool edits_team = false;
+    for (size_t i = 0; i < json_array_size(studio->edits); i++) {
+        edits_team = edits_team || str_equal(edit_at(studio->edits, i).thing.kind, "team");
+    }
+    if (!edits_team) {
+        return;
+    }
     json_t *followed = json_copy(studio->copy), *object;
     const char *name;
     team_choices_follow(studio->base, followed, maker->arena);

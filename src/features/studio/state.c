@@ -68,8 +68,8 @@ json_t *studio_forecast(const struct studio *studio, json_t *edits, const json_t
 
 static bool load_catalogue(struct studio *studio, const json_t *copy)
 {
-    if (copy_load_catalogue(studio->features, copy, studio->revision, &studio->derived,
-                            &studio->catalogue) != OK) {
+    if (copy_load_known(studio->features, copy, studio->shared_rows, studio->revision,
+                        &studio->derived, &studio->catalogue) != OK) {
         return false;
     }
     json_t *timelines =
@@ -476,6 +476,7 @@ void studio_follow(struct studio *studio, const struct studio_world *world)
     studio->is_offline = world->is_offline;
     studio->is_at_kiosk = world->is_at_kiosk;
     studio->is_alone = world->is_alone;
+    studio->shared_rows = world->store->shared_rows;
     studio->may_edit_shared = publication_may(world->store, &studio->member, "");
     follow_content(studio, world->store, is_new_day);
     studio_close(studio->back != NULL ? studio->back->studio : NULL);

@@ -51,7 +51,8 @@ struct studio {
     char station[KIOSK_ID_SIZE];
     instant now;
     bool is_offline, is_at_kiosk, is_alone;
-    bool may_edit_shared; /* what counts for all stations */
+    bool may_edit_shared;            /* what counts for all stations */
+    struct parsed_rows *shared_rows; /* the hub's, which outlive the studio; else NULL */
 
     /* All JSON is owned. */
     int64_t revision, edition;       /* of base */

@@ -51,9 +51,10 @@ static const struct list lists[] = {
 
 struct parsed {
     int kind;
-    int64_t order;
     const char *id;
     json_t *object;
+    struct object_head head;
+    const struct kept_page *kept; /* or NULL */
 };
 
 static int compare_parsed(const void *a, const void *b)
@@ -63,8 +64,8 @@ static int compare_parsed(const void *a, const void *b)
     if (left->kind != right->kind) {
         return left->kind < right->kind ? -1 : 1;
     }
-    if (left->order != right->order) {
-        return left->order < right->order ? -1 : 1;
+    if (left->head.order != right->head.order) {
+        return left->head.order < right->head.order ? -1 : 1;
     }
     return strcmp(left->id, right->id);
 }
@@ -91,8 +92,10 @@ static size_t parse_rows(struct reader *reader, const struct content_row *rows, 
         json_t *object = source.objects != NULL
                              ? json_incref(json_array_get(json_array_get(source.objects, i), 2))
                              : parsed_rows_get(source.known, &rows[i]);
-        const char *id = json_string_value(json_object_get(object, "id"));
-        if (id == NULL || strcmp(id, rows[i].id) != 0) {
+        const struct kept_page *kept =
+            kind == CONTENT_PAGE ? parsed_rows_find_page(source.known, object) : NULL;
+        struct object_head head = kept != NULL ? kept->head : parsed_rows_read_head(object);
+        if (head.id == NULL || strcmp(head.id, rows[i].id) != 0) {
             read_fail(reader, "the object", "a JSON object with the row's id");
             json_decref(object);
             continue;
@@ -100,9 +103,10 @@ static size_t parse_rows(struct reader *reader, const struct content_row *rows, 
         parsed[len++] = (struct parsed){
             /* Apart only for terminals that would show them to visitors. */
             .kind = kind == CONTENT_JOT ? (int)CONTENT_REQUEST : kind,
-            .order = json_integer_value(json_object_get(object, "order")),
             .id = rows[i].id,
             .object = object,
+            .head = head,
+            .kept = kept,
         };
     }
     qsort(parsed, len, sizeof *parsed, compare_parsed);
@@ -210,7 +214,11 @@ static struct catalogue_list read_list(struct reader *reader, const struct catal
     for (size_t i = 0; i < n; i++) {
         reader->kind = content_kind_word(of->kind);
         reader->id = rows[i].id;
-        of->read(reader, rows[i].object, items + i * of->size);
+        if (rows[i].kept != NULL) {
+            memcpy(items + i * of->size, &rows[i].kept->page, sizeof(struct page));
+        } else {
+            of->read(reader, rows[i].object, items + i * of->size);
+        }
     }
     return (struct catalogue_list){items, n};
 }
@@ -235,7 +243,7 @@ static void read_lists(struct reader *reader, const struct parsed *parsed, size_
 static void mark_used_photos(const struct parsed *parsed, size_t len, struct catalogue *catalogue)
 {
     for (size_t i = 0; i < len; i++) {
-        const char *id = json_string_value(json_object_get(parsed[i].object, "photo"));
+        const char *id = parsed[i].head.photo;
         const struct photo *photo = id != NULL ? catalogue_find_photo(catalogue, id) : NULL;
         if (photo != NULL) {
             ((struct photo *)photo)->is_used = true;
@@ -282,11 +290,11 @@ static void read_subject_references(struct reader *reader, const struct parsed *
 {
     size_t room = 0;
     for (size_t i = 0; i < len; i++) {
-        room += json_array_size(json_object_get(parsed[i].object, "subjects"));
+        room += json_array_size(parsed[i].head.subjects);
     }
     struct subject_reference *list = arena_array(reader->arena, room, sizeof *list);
     for (size_t i = 0; i < len; i++) {
-        const json_t *subjects = json_object_get(parsed[i].object, "subjects");
+        const json_t *subjects = parsed[i].head.subjects;
         for (size_t k = 0; k < json_array_size(subjects); k++) {
             const char *subject = json_string_value(json_array_get(subjects, k));
             if (subject != NULL) {
@@ -304,8 +312,13 @@ static void read_groupables(struct reader *reader, const struct parsed *parsed, 
 {
     struct groupable *list = arena_array(reader->arena, len, sizeof *list);
     for (size_t i = 0; i < len; i++) {
-        out->groupables_len += groups_read_groupable(reader, (enum content_kind)parsed[i].kind,
-                                                     parsed[i].object, &list[out->groupables_len]);
+        if (parsed[i].kept != NULL) {
+            list[out->groupables_len++] = parsed[i].kept->groupable;
+        } else {
+            out->groupables_len +=
+                groups_read_groupable(reader, (enum content_kind)parsed[i].kind, parsed[i].object,
+                                      &list[out->groupables_len]);
+        }
     }
     out->groupables = list;
 }
@@ -389,7 +402,8 @@ enum status catalogue_load_known(const struct mechanism *const *features,
 }
 
 enum status catalogue_load_objects(const struct mechanism *const *features, const json_t *objects,
-                                   int64_t revision, struct arena *arena, struct catalogue *out)
+                                   struct parsed_rows *known, int64_t revision, struct arena *arena,
+                                   struct catalogue *out)
 {
     char why[256];
     size_t n = json_array_size(objects);
@@ -405,6 +419,6 @@ enum status catalogue_load_objects(const struct mechanism *const *features, cons
             free(text);
         }
     }
-    return load_rows(features, rows, n, (struct row_source){.objects = objects}, revision, arena,
-                     out, why, sizeof why);
+    return load_rows(features, rows, n, (struct row_source){objects, known}, revision, arena, out,
+                     why, sizeof why);
 }

@@ -8,10 +8,12 @@
 struct json_t;
 struct parsed_rows;
 
-/* Like catalogue_load. objects is an array of [kind, id, object], as in the op that publishes. */
+/* Like catalogue_load. objects is an array of [kind, id, object], as in the op that publishes.
+ * Pages that `known` has read are not read again; `known` may be NULL. */
 enum status catalogue_load_objects(const struct mechanism *const *features,
-                                   const struct json_t *objects, int64_t revision,
-                                   struct arena *arena, struct catalogue *out) MUST_CHECK;
+                                   const struct json_t *objects, struct parsed_rows *known,
+                                   int64_t revision, struct arena *arena,
+                                   struct catalogue *out) MUST_CHECK;
 /* Like catalogue_load. It takes the rows' objects from `known` (parsed_rows.h), which may be
  * NULL. */
 enum status catalogue_load_known(const struct mechanism *const *features,

@@ -4,21 +4,46 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <glib.h>
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/catalogue_read.h"
+
+/* A catalogue may still use a replaced page, so no page is ever freed. Once rows of this many bytes
+ * have been read, each catalogue reads further pages for itself. */
+enum { PAGE_BYTES_MOST = 16 << 20 };
 
 struct parsed_rows {
     pthread_mutex_t mutex;
     json_t *kinds; /* {KIND: {ID: [text, object]}} */
     size_t len;
+    GHashTable *pages;  /* from an object in `kinds` to its struct kept_page */
+    struct arena arena; /* of the pages */
+    size_t page_bytes_left;
 };
+
+struct object_head parsed_rows_read_head(const json_t *object)
+{
+    return (struct object_head){.id = json_string_value(json_object_get(object, "id")),
+                                .photo = json_string_value(json_object_get(object, "photo")),
+                                .subjects = json_object_get(object, "subjects"),
+                                .order = json_integer_value(json_object_get(object, "order"))};
+}
 
 struct parsed_rows *parsed_rows_create(void)
 {
     struct parsed_rows *parsed = xalloc(sizeof *parsed);
     pthread_mutex_init(&parsed->mutex, NULL);
     parsed->kinds = json_object();
+    parsed->pages = g_hash_table_new(NULL, NULL);
+    return parsed;
+}
+
+struct parsed_rows *parsed_rows_create_lasting(void)
+{
+    struct parsed_rows *parsed = parsed_rows_create();
+    parsed->page_bytes_left = PAGE_BYTES_MOST;
     return parsed;
 }
 
@@ -26,6 +51,8 @@ void parsed_rows_destroy(struct parsed_rows *parsed)
 {
     if (parsed != NULL) {
         json_decref(parsed->kinds);
+        g_hash_table_destroy(parsed->pages);
+        arena_fini(&parsed->arena);
         pthread_mutex_destroy(&parsed->mutex);
         free(parsed);
     }
@@ -43,6 +70,24 @@ static json_t *find_kept(struct parsed_rows *parsed, const struct content_row *r
     return object;
 }
 
+/* A faulty page is not kept, so every catalogue finds the fault. The caller holds the mutex. */
+static void keep_page(struct parsed_rows *parsed, const struct content_row *row, json_t *object)
+{
+    size_t bytes = strlen(row->json) + sizeof(struct kept_page);
+    if (!str_equal(row->kind, content_kind_word(CONTENT_PAGE)) || bytes > parsed->page_bytes_left) {
+        return;
+    }
+    parsed->page_bytes_left -= bytes;
+    struct reader reader = {.arena = &parsed->arena, .kind = row->kind, .id = row->id};
+    struct kept_page *kept = arena_alloc(&parsed->arena, sizeof *kept);
+    kept->head = parsed_rows_read_head(object);
+    read_page(&reader, object, &kept->page);
+    if (groups_read_groupable(&reader, CONTENT_PAGE, object, &kept->groupable) &&
+        !reader.has_failed) {
+        g_hash_table_insert(parsed->pages, object, kept);
+    }
+}
+
 static void keep(struct parsed_rows *parsed, const struct content_row *row, json_t *object)
 {
     json_t *entry = json_pack("[o O]", json_string_nocheck(row->json), object);
@@ -51,8 +96,11 @@ static void keep(struct parsed_rows *parsed, const struct content_row *row, json
         json_object_set_new_nocheck(parsed->kinds, row->kind, json_object());
     }
     json_t *of_kind = json_object_get(parsed->kinds, row->kind);
-    parsed->len += json_object_get(of_kind, row->id) == NULL;
+    const json_t *replaced = json_array_get(json_object_get(of_kind, row->id), 1);
+    parsed->len += replaced == NULL;
+    g_hash_table_remove(parsed->pages, replaced);
     json_object_set_new_nocheck(of_kind, row->id, entry);
+    keep_page(parsed, row, object);
     pthread_mutex_unlock(&parsed->mutex);
 }
 
@@ -68,6 +116,17 @@ json_t *parsed_rows_get(struct parsed_rows *parsed, const struct content_row *ro
     return object;
 }
 
+const struct kept_page *parsed_rows_find_page(struct parsed_rows *parsed, const json_t *object)
+{
+    if (parsed == NULL) {
+        return NULL;
+    }
+    pthread_mutex_lock(&parsed->mutex);
+    const struct kept_page *kept = g_hash_table_lookup(parsed->pages, object);
+    pthread_mutex_unlock(&parsed->mutex);
+    return kept;
+}
+
 void parsed_rows_trim(struct parsed_rows *parsed, size_t rows)
 {
     if (parsed == NULL) {
@@ -75,6 +134,7 @@ void parsed_rows_trim(struct parsed_rows *parsed, size_t rows)
     }
     pthread_mutex_lock(&parsed->mutex);
     if (parsed->len > rows + rows / 4) {
+        g_hash_table_remove_all(parsed->pages);
         json_object_clear(parsed->kinds);
         parsed->len = 0;
     }

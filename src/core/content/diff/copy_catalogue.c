@@ -9,6 +9,13 @@
 enum status copy_load_catalogue(const struct mechanism *const *features, const json_t *copy,
                                 int64_t revision, struct arena *arena, struct catalogue *out)
 {
+    return copy_load_known(features, copy, NULL, revision, arena, out);
+}
+
+enum status copy_load_known(const struct mechanism *const *features, const json_t *copy,
+                            struct parsed_rows *known, int64_t revision, struct arena *arena,
+                            struct catalogue *out)
+{
     json_t *objects = json_array(), *object = NULL;
     const char *name = NULL;
     json_object_foreach((json_t *)copy, name, object)
@@ -22,7 +29,7 @@ enum status copy_load_catalogue(const struct mechanism *const *features, const j
             return ERR_PARSE;
         }
     }
-    enum status status = catalogue_load_objects(features, objects, revision, arena, out);
+    enum status status = catalogue_load_objects(features, objects, known, revision, arena, out);
     json_decref(objects);
     return status;
 }

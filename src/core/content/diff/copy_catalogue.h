@@ -8,5 +8,9 @@
 enum status copy_load_catalogue(const struct mechanism *const *features, const struct json_t *copy,
                                 int64_t revision, struct arena *arena,
                                 struct catalogue *out) MUST_CHECK;
+/* The same, with the pages that `known` (parsed_rows.h) has read. `known` may be NULL. */
+enum status copy_load_known(const struct mechanism *const *features, const struct json_t *copy,
+                            struct parsed_rows *known, int64_t revision, struct arena *arena,
+                            struct catalogue *out) MUST_CHECK;
 
 #endif

@@ -167,7 +167,7 @@ enum edit_fit edit_merge(struct merge *merge, json_t *copy, const struct edit *e
 
 json_t *edits_merge(json_t *copy, const json_t *edits)
 {
-    json_t *before = json_copy(copy), *others = json_array();
+    json_t *before = json_array_size(edits) > 0 ? json_copy(copy) : NULL, *others = json_array();
     for (size_t i = 0; i < json_array_size(edits); i++) {
         char name[THING_NAME_SIZE];
         struct edit edit = edit_at(edits, i);

@@ -152,6 +152,9 @@ out:
 
 void store_share_rows(struct store *store, struct parsed_rows *rows)
 {
+    if (store->shared_rows != NULL) {
+        catalogue_forget(store); /* Its pages point into the rows that were shared. */
+    }
     store->shared_rows = rows;
 }
 
@@ -445,6 +448,13 @@ void catalogue_forget(struct store *store)
     arena_reset(&store->catalogue_arena);
 }
 
+static int compare_rows(const void *a, const void *b)
+{
+    const struct content_row *left = a, *right = b;
+    int order = strcmp(left->kind, right->kind);
+    return order != 0 ? order : strcmp(left->id, right->id);
+}
+
 size_t store_content(struct store *store, const char *station, struct arena *arena,
                      struct content_row **out)
 {
@@ -456,7 +466,7 @@ size_t store_content(struct store *store, const char *station, struct arena *are
             : db_query(store->db,
                        "SELECT kind, id, body FROM content WHERE (kind = 'station' AND id = ?1)"
                        " OR " CONTENT_STATION_SQL " IN('', ?1)"
-                       " OR kind = 'sounds' ORDER BY +kind, id", /* a recording names a station */
+                       " OR kind = 'sounds'", /* a recording names a station */
                        "s", station);
     while (query_next(query)) {
         if (len == room) {
@@ -469,6 +479,9 @@ size_t store_content(struct store *store, const char *station, struct arena *are
                                            .json = arena_strdup(arena, query_text(query, 2))};
     }
     query_end(query);
+    if (station[0] != '\0' && len > 0) { /* The database would copy every body to sort these. */
+        qsort(rows, len, sizeof *rows, compare_rows);
+    }
     for (size_t m = 0; !is_hub(store) && store->mechanisms[m] != NULL; m++) {
         if (store->mechanisms[m]->amend != NULL) {
             store->mechanisms[m]->amend(store, arena, &rows, &len);
