@@ -84,7 +84,7 @@ class Centre:
         for number in range(EVENTS * self.scale):
             typed = {"name": f"邻里茶话会{number}", "repeat.every": "date", "starts": "9:30",
                      "repeat.dates": f"1月{15 + number % 10}日", "ends": "11:00",
-                     "capacity": PLACES * self.scale, "kiosk_places": 0,
+                     "capacity": PLACES * self.scale, "kiosk_places": 0, "category": "learn",
                      "waiting_max": (WAITING + ROUNDS) * self.scale}
             form = self.manager.get(f"/counter/content/series/new?station={self.id}")
             self.time("desk: publishing an event, with its review", publish, self.manager, form,

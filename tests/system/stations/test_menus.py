@@ -194,16 +194,20 @@ class Forms(MenuTest):
 
     def test_a_canteen_is_asked_for_its_price_and_keeps_its_deadline(self):
         typed = {"repeat.weekdays.thu": "1", "starts": "11:30", "ends": "13:00"}
-        form = expect(self.send(self.open("programmes/form/series.canteen"), typed), 'id="error-cost"')
+        form = self.open("programmes/form/series.canteen")
+        form = expect(self.send(form, typed), 'id="error-cost"')
         self.manager.publish(self.send(form, {"cost": "每份 12 元"}))
         self.assertEqual(self.find("series", "老年食堂")["closes_minutes"], (8 + 11) * 60 + 30)
 
     def fill_blanks(self, form):
         """Answers what a ready-made form asks of the station. The form must insist on that."""
-        asked = re.findall(r'id="error-([^"]*)"', text(submit(self.client, form, EDITOR, {"do": "check"})))
-        answers = {"when": "每周四上午", "cost": "5 元", "repeat.from": "1月18日", "repeat.until": "2月26日"}
+        checked = submit(self.client, form, EDITOR, {"do": "check"})
+        asked = re.findall(r'id="error-([^"]*)"', text(checked))
+        answers = {"when": "每周四上午", "cost": "5 元", "repeat.from": "1月18日",
+                   "repeat.until": "2月26日"}
         typed = {path: answers[path] for path in asked if path in answers}
-        typed.update({path + ".thu": "1" for path in asked if re.fullmatch(r"fields.*weekdays", path)})
+        typed.update({path + ".thu": "1" for path in asked
+                      if re.fullmatch(r"fields.*weekdays", path)})
         if "starts" in asked:
             typed.update({"repeat.weekdays.thu": "1", "repeat.dates": "1月21日", "starts": "9:00",
                           "ends": "11:00"})
