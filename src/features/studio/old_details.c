@@ -1,6 +1,10 @@
 #include "features/studio/old_details.h"
 
+#include "base/str.h"
+#include "core/content/diff/edit_merge.h"
 #include "features/studio/objects.h"
+
+enum { QUOTED_MAX = 120 };
 
 /* If a text becomes too long, the review says so and leads to it. */
 static void replace(struct doing *doing, const struct studio_deed *deed)
@@ -19,18 +23,87 @@ static bool may_change(const struct maker *maker, const struct thing *object)
                : objects_may_edit_one(maker->studio, thing_kind(object), object->id);
 }
 
+static const struct stale_detail *find_details(struct maker *maker, const json_t *copy)
+{
+    const struct studio *studio = maker->studio;
+    return stale_find_details(studio->base, copy, studio->station, studio_today(studio),
+                              maker->arena);
+}
+
+static void put_warning(struct maker *maker, const struct stale_detail *one, const char *where)
+{
+    maker_put_note(
+        maker, OUTLINE_CAUTION,
+        TF(maker, MSG_FACTS_OLD_DETAIL, words_brief(&maker->wording, one->text, QUOTED_MAX)),
+        where);
+}
+
+static bool is_listed(const struct stale_detail *list, const struct stale_detail *one)
+{
+    while (list != NULL &&
+           !(thing_equal(&list->object, &one->object) && str_equal(list->text, one->text))) {
+        list = list->next;
+    }
+    return list != NULL;
+}
+
+/* Warns of the texts that these waiting edits would bring. The open draft cannot change them. */
+static void put_waiting(struct maker *maker, const char *waiting, enum msg state,
+                        const struct stale_detail *listed)
+{
+    json_t *edits = json_loads(waiting, 0, NULL), *later = json_copy(maker->studio->copy);
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        if (thing_kind(&edit.thing) != CONTENT_STATION) {
+            (void)edit_merge(&(struct merge){.rule = MERGE_STRICT}, later, &edit);
+        }
+    }
+    for (const struct stale_detail *one = find_details(maker, later); one != NULL;
+         one = one->next) {
+        if (!is_listed(listed, one)) {
+            put_warning(maker, one,
+                        FORMAT(maker, "%s · %s",
+                               words_with_kind(&maker->wording, one->object.kind,
+                                               copy_holder(later, &one->object)),
+                               T(maker, state)));
+        }
+    }
+    json_decref(later);
+    json_decref(edits);
+}
+
+static void put_all_waiting(struct maker *maker, const struct stale_detail *listed)
+{
+    const struct studio *studio = maker->studio;
+    if (json_equal(copy_object(studio->base, "station", studio->station),
+                   copy_object(studio->copy, "station", studio->station))) {
+        return;
+    }
+    for (size_t i = 0; i < studio->records_n; i++) {
+        const struct publication *one = &studio->records[i].publication;
+        if (one->state == PUBLICATION_PLANNED && !one->is_going_back) {
+            put_waiting(maker, one->edits, MSG_STUDIO_STATE_PLANNED, listed);
+        }
+    }
+    for (const struct unpublished *one = studio->drafts; one < studio->drafts + studio->drafts_n;
+         one++) {
+        bool is_open = str_equal(one->member, studio->member.id) && one->key != NULL &&
+                       str_equal(one->key, studio->key);
+        if (one->kiosk[0] == '\0' && !is_open) {
+            put_waiting(maker, one->edits, MSG_PROGRAMMES_UNPUBLISHED, listed);
+        }
+    }
+}
+
 void old_details_put_offers(struct maker *maker)
 {
-    enum { QUOTED_MAX = 120 };
     const struct studio *studio = maker->studio;
     const char *mended = NULL;
-    for (const struct stale_detail *one = stale_find_details(
-             studio->base, studio->copy, studio->station, studio_today(studio), maker->arena);
-         one != NULL; one = one->next) {
+    const struct stale_detail *all = find_details(maker, studio->copy);
+    for (const struct stale_detail *one = all; one != NULL; one = one->next) {
         const struct thing *object = &one->object;
-        maker_put_note(
-            maker, OUTLINE_CAUTION,
-            TF(maker, MSG_FACTS_OLD_DETAIL, words_brief(&maker->wording, one->text, QUOTED_MAX)),
+        put_warning(
+            maker, one,
             words_with_kind(&maker->wording, object->kind, copy_holder(studio->copy, object)));
         if (one->mended != NULL) {
             const char *quoted = words_brief(&maker->wording, one->mended, QUOTED_MAX);
@@ -49,4 +122,5 @@ void old_details_put_offers(struct maker *maker)
         }
         mended = NULL;
     }
+    put_all_waiting(maker, all);
 }

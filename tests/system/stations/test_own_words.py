@@ -24,7 +24,9 @@ DAY_S = 24 * 3600
 DATES = {"明天": "1月13日", "今明两天": "1月12日和1月13日", "下周三": "1月20日", "这个星期天": "1月17日"}
 # Her spellings of each detail, and what they must become.
 DETAILS = {"0751-8123456": "13812345620", "07518123456": "13812345620", "8123456": "13812345620",
-           "139 0000 1111": "13700002222", "建设路66号": "新华路 5 号", "08:30至17:30": "9:00–18:00"}
+           "139 0000 1111": "13700002222", "建设路66号": "新华路 5 号", "08:30至17:30": "9:00–18:00",
+           "(0751)8123456": "13812345620", "０７５１－８１２３４５６": "13812345620",
+           "8：30-17：30": "9:00–18:00", "上午八点半到下午5点半": "9:00–18:00"}
 
 
 def make_png(width, height, grey=128):
@@ -183,6 +185,32 @@ class Details(OwnTest):
         self.assertIn("过年请打 13700002222", shown)
         self.assertIn("值班电话 13812345620", shown)
         self.assertNotIn("13900001111", shown)
+
+    def test_a_single_time_is_listed_and_not_replaced(self):
+        self.begin(stations.CENTRE)
+        old = ["早上8点半开门", "下午五点半关门", "17:30 下班", "５：３０以后没人"]
+        others = ["8:30-11:30 体检", "18:30 跳舞", "晚上8点半熄灯", "早一点来"]
+        for place, words in enumerate(old + others):
+            self.send(self.open("content/notice"), title=f"第{place}条", body=words, until="3月1日")
+        review = text(list(self.list_reviews())[-1])
+        self.assertEqual([words for words in old + others if words in review], old)
+        self.assertNotIn('data-part="details.', review)
+
+    def test_waiting_texts_and_the_night_phone_are_listed(self):
+        self.begin(stations.CENTRE)
+        station = "content/station/edit/" + self.own.id
+        self.manager.publish(self.send(self.open(station), "publish", night_phone="0751-8123456"))
+        self.send(self.open("content/notice"), "save", title="发米", body="先打 8123456",
+                  until="3月1日")
+        self.send(self.open(f"content/page/edit/{self.own.id}-facilities"), "publish",
+                  line="有事打 0751-8123456")
+        review = submit(self.client, self.client.get(f"/counter/studio/{self.own.id}/when/first"),
+                        'data-part="tomorrow"')
+        expect(submit(self.client, review, 'data-part="publish"'), "已排好")
+        review = self.send(self.open(station), "publish", phone="13812345620")
+        self.assertRegex(text(review), "(?s)有事打 0751-8123456.*已排好.*先打 8123456.*还没发布")
+        self.manager.publish(submit(self.client, review, 'data-part="details.station.'))
+        self.assertEqual(self.find("station", "北区")["night_phone"], "13812345620")
 
     def test_a_closure_has_its_number_and_what_stays_open(self):
         self.begin(stations.CENTRE)

@@ -1,16 +1,13 @@
 /* Finds and replaces the station's former phone numbers, address and hours in all texts. */
-#include <ctype.h>
 #include <string.h>
 
 #include "base/str.h"
-#include "base/utf8.h"
 #include "core/content/catalogue/week_json.h"
+#include "core/content/facts/mention.h"
 #include "core/content/facts/stale.h"
 #include "core/content/facts/stated.h"
 #include "core/content/load/check.h"
 #include "core/content/load/key_forms.h"
-
-#define DIGITS "0123456789"
 
 struct detail {
     const char *was, *now; /* `now` is NULL if nothing clearly takes the old one's place. */
@@ -23,7 +20,7 @@ struct finder {
     const char *station;
     struct detail *details;
     struct thing object; /* the object whose texts are being searched */
-    bool reads_hours;
+    bool has_new_hours, reads_hours;
     const struct stale_detail *first, **end;
 };
 
@@ -51,7 +48,9 @@ static void add_phones(struct finder *finder, const json_t *was, const json_t *n
         const char *old = json_word(was, keys[i]);
         bool is_kept = false;
         for (size_t k = 0; k < sizeof keys / sizeof keys[0]; k++) {
-            is_kept = is_kept || str_equal(old, json_word(now, keys[k]));
+            /* A night phone that was the desk's old number may need the new one too. */
+            bool was_desk = i == 0 && k > 0 && str_equal(old, json_word(was, keys[k]));
+            is_kept = is_kept || (!was_desk && str_equal(old, json_word(now, keys[k])));
         }
         if (is_kept) {
             continue;
@@ -66,28 +65,12 @@ static void add_phones(struct finder *finder, const json_t *was, const json_t *n
     }
 }
 
-/* Returns the address without the floor, as texts often write it. A Chinese address is cut after
- * the character that follows the house number, and an English one at the first comma. */
-static const char *cut_address(const char *address, enum lang lang, struct arena *arena)
-{
-    size_t len = strcspn(address, lang == LANG_ZH ? DIGITS : ","), sign = 0;
-    if (lang == LANG_ZH && address[len] != '\0') {
-        len += strspn(address + len, DIGITS " -");
-        if (address[len] != '\0') {
-            (void)utf8_next(address + len, strlen(address + len), &sign);
-        }
-    }
-    const char *street = arena_strndup(arena, address, len + sign);
-    bool names_street = lang != LANG_ZH || !isdigit((unsigned char)street[0]);
-    return names_street && strpbrk(street, DIGITS) != NULL ? street : address;
-}
-
 static void add_address(struct finder *finder, const json_t *was, const json_t *now)
 {
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
         const char *old = json_text_only(was, lang), *address = json_text(now, lang);
-        const char *old_street = cut_address(old, lang, finder->arena),
-                   *street = cut_address(address, lang, finder->arena);
+        const char *old_street = mention_cut_address(old, lang, finder->arena),
+                   *street = mention_cut_address(address, lang, finder->arena);
         if (!str_equal(old, address)) {
             add_detail(finder, old, address, false);
         }
@@ -125,6 +108,29 @@ static const char *say_spans(const struct opening_day *day, int first, int n, st
     return words;
 }
 
+static bool has_clock(const struct opening_week *week, int32_t second)
+{
+    bool has = false;
+    for (int kind = 0; kind < OPENING_KINDS; kind++) {
+        for (int row = 0; row < OPENING_ROWS; row++) {
+            const struct opening_day *day = &week->days[row][kind];
+            for (int i = 0; i < day->n; i++) {
+                has = has || day->spans[i].from_s == second || day->spans[i].until_s == second;
+            }
+        }
+    }
+    return has;
+}
+
+/* Records a time at which the station no longer opens or closes. It has no replacement, because a
+ * text may name the same time for another reason. */
+static void add_clock(struct finder *finder, const struct opening_week *after, int32_t second)
+{
+    if (!has_clock(after, second)) {
+        add_detail(finder, rhythm_say_clock(finder->arena, second), "", true);
+    }
+}
+
 /* Records each old span of opening hours with its replacement. Unchanged spans are recorded too, so
  * that a span which changes on only some days is ambiguous and is not replaced. */
 static void add_hours(struct finder *finder, const json_t *was, const json_t *now)
@@ -139,6 +145,8 @@ static void add_hours(struct finder *finder, const json_t *was, const json_t *no
                            : old->n == 1    ? say_spans(day, 0, day->n, finder->arena)
                                             : "",
                            true);
+                add_clock(finder, &after, old->spans[i].from_s);
+                add_clock(finder, &after, old->spans[i].until_s);
             }
         }
     }
@@ -161,6 +169,7 @@ static bool list_details(struct finder *finder, const json_t *before, const json
         if ((*at)->now != NULL && str_equal((*at)->was, (*at)->now)) {
             *at = (*at)->next;
         } else {
+            finder->has_new_hours = finder->has_new_hours || (*at)->is_hours;
             at = &(*at)->next;
         }
     }
@@ -169,41 +178,24 @@ static bool list_details(struct finder *finder, const json_t *before, const json
 
 /* ---- one text ---- */
 
-/* Passes over spaces, dashes and words such as 至, which everybody writes differently. */
-static const char *skip_joining(const char *text)
+/* Returns the length of the time or span at this place, or 0, and sets `*found` if it is an old
+ * one. A text that is only one time is a setting, such as the start of the quiet hours. */
+static size_t measure_hours(const struct finder *finder, const char *text, const char *at,
+                            const struct detail **found)
 {
-    for (enum lang lang = LANG_COUNT; lang-- > 0;) {
-        for (const char *word = text_get(lang, MSG_FACTS_JOINING); *word != '\0';) {
-            size_t len = strcspn(word, "|");
-            if (strncmp(text, word, len) == 0) {
-                return skip_joining(text + len);
-            }
-            word += len + (word[len] == '|');
-        }
+    struct mentioned_hours hours;
+    size_t len = finder->reads_hours ? mention_read_hours(text, at, &hours) : 0;
+    if (len == 0 || (hours.until_s == 0 && len == strlen(text))) {
+        return len;
     }
-    return text;
-}
-
-/* Returns the length of these words at this place, or 0. They may not be part of a longer number,
- * and an hour may have a leading zero. */
-static size_t measure_words(const char *text, const char *start, const char *words)
-{
-    const char *at = start;
-    if (words == NULL ||
-        (at > text && isdigit((unsigned char)at[-1]) && isdigit((unsigned char)*at))) {
-        return 0;
+    const struct opening_day day = {.n = 1,
+                                    .spans = {{.from_s = hours.from_s, .until_s = hours.until_s}}};
+    const char *words = hours.until_s != 0 ? say_spans(&day, 0, 1, finder->arena)
+                                           : rhythm_say_clock(finder->arena, hours.from_s);
+    for (const struct detail *one = finder->details; one != NULL; one = one->next) {
+        *found = one->is_hours && str_equal(one->was, words) ? one : *found;
     }
-    for (; *words != '\0'; at++, words++) {
-        if (at > start) {
-            at = skip_joining(at);
-            words = skip_joining(words);
-        }
-        at += *at == '0' && *words != '0' && *words != '\0' && words[1] == ':';
-        if (*at != *words || *at == '\0') {
-            return 0;
-        }
-    }
-    return isdigit((unsigned char)at[-1]) && isdigit((unsigned char)*at) ? 0 : (size_t)(at - start);
+    return len;
 }
 
 /* Returns the text with old details replaced by new ones, and adds it to the finder's results if it
@@ -214,11 +206,11 @@ static const char *mend_text(struct finder *finder, const char *text)
     bool is_stale = false;
     for (const char *at = text; *at != '\0';) {
         const struct detail *found = NULL;
-        size_t len = 0;
+        size_t len = measure_hours(finder, text, at, &found);
         for (const struct detail *one = finder->details; one != NULL; one = one->next) {
-            size_t old = measure_words(text, at, one->was),
-                   fresh = measure_words(text, at, one->now);
-            if ((!one->is_hours || finder->reads_hours) && (old > len || fresh > len)) {
+            size_t old = one->is_hours ? 0 : mention_read_words(text, at, one->was),
+                   fresh = one->is_hours ? 0 : mention_read_words(text, at, one->now);
+            if (old > len || fresh > len) {
                 found = old > fresh ? one : NULL;
                 len = old > fresh ? old : fresh;
             }
@@ -273,6 +265,7 @@ static json_t *mend_object(struct finder *finder, struct thing thing, const json
     json_t *mended = json_deep_copy(object);
     finder->object = thing;
     finder->reads_hours =
+        finder->has_new_hours &&
         (json_word(object, "station")[0] != '\0' || str_equal(thing.kind, "station")) &&
         json_object_get(object, "starts") == NULL && json_object_get(object, "outage") == NULL;
     mend_value(finder, mended);
