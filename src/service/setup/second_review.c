@@ -7,9 +7,10 @@
 #include "base/utf8.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/words.h"
-#include "core/content/facts/stated.h"
+#include "core/content/facts/mention.h"
 #include "core/content/load/json_tree.h"
 #include "core/content/load/key_forms.h"
+#include "core/parse/sign.h"
 #include "service/setup/kinds.h"
 #include "service/setup/rhythm_codes.h"
 #include "service/setup/second.h"
@@ -93,23 +94,58 @@ static void prepare_search(struct fact_search *search)
             gather_names(search->names, object, false);
         }
     }
+    const char *street = mention_cut_address(
+        json_text(json_object_get(second->model_keys, "address"), LANG_ZH), LANG_ZH, search->arena);
+    if (strlen(street) >= NAME_LEAST_BYTES) {
+        json_object_set_new(search->names, street, json_true());
+    }
+}
+
+/* Returns where the text first has these words from `at` on, or NULL, and sets their length. */
+static const char *find_words(const char *text, const char *at, const char *words, size_t *len)
+{
+    while (*at != '\0' && (*len = mention_read_words(text, at, words)) == 0) {
+        at++;
+    }
+    return *at != '\0' ? at : NULL;
+}
+
+static bool has_phone(const char *text)
+{
+    size_t digits = 0;
+    for (const char *at = text; *at != '\0' && digits < PHONE_LEAST_DIGITS;) {
+        size_t bytes = 0;
+        uint32_t sign = sign_meant(utf8_next(at, strlen(at), &bytes));
+        digits = sign >= '0' && sign <= '9' ? digits + 1 : sign == ' ' || sign == '-' ? digits : 0;
+        at += bytes;
+    }
+    return digits == PHONE_LEAST_DIGITS;
+}
+
+static bool has_time(const char *text)
+{
+    struct mentioned_hours hours;
+    const char *at = text;
+    while (*at != '\0' && mention_read_hours(text, at, &hours) == 0) {
+        at++;
+    }
+    return *at != '\0';
 }
 
 static bool names_model(const struct fact_search *search, const char *text)
 {
     const char *name;
     json_t *unused;
-    size_t digits = 0;
-    for (const char *at = text; *at != '\0' && digits < PHONE_LEAST_DIGITS; at++) {
-        digits = *at >= '0' && *at <= '9' ? digits + 1 : *at == ' ' ? digits : 0;
-    }
+    size_t len = 0;
+    bool is_shipped = json_object_get(search->shipped, text) != NULL;
     json_object_foreach(search->names, name, unused)
     {
-        if (strstr(text, name) != NULL) {
+        if (strstr(text, name) != NULL ||
+            (!is_shipped && find_words(text, text, name, &len) != NULL)) {
             return true;
         }
     }
-    return digits == PHONE_LEAST_DIGITS && json_object_get(search->shipped, text) == NULL;
+    return !is_shipped && has_phone(text);
 }
 
 static const char *suggest_text(const struct fact_search *search, const char *text)
@@ -118,10 +154,11 @@ static const char *suggest_text(const struct fact_search *search, const char *te
         const char *was = json_text(json_object_get(search->second->model_keys, setup_keys[field]),
                                     LANG_ZH),
                    *now = search->answers->texts[field];
+        size_t len = 0;
         for (const char *at = text;
-             was[0] != '\0' && now[0] != '\0' && (at = stated_find_words(at, was)) != NULL;) {
+             was[0] != '\0' && now[0] != '\0' && (at = find_words(text, at, was, &len)) != NULL;) {
             int before = (int)(at - text);
-            text = arena_printf(search->arena, "%.*s%s%s", before, text, now, at + strlen(was));
+            text = arena_printf(search->arena, "%.*s%s%s", before, text, now, at + len);
             at = text + before + strlen(now);
         }
     }
@@ -179,7 +216,7 @@ static void search_text(struct fact_search *search, struct fact_place place, jso
     if ((is_named || !is_shipped) && names_model(search, json_word(value, "en"))) {
         json_object_del(value, "en");
     }
-    if (place.is_fact || is_named || (place.is_local && !is_shipped)) {
+    if (place.is_fact || is_named || (!is_shipped && (place.is_local || has_time(text)))) {
         ask(search, place, strchr(text, '\n') != NULL ? QUESTION_LINES : QUESTION_TEXT, object);
     }
 }

@@ -184,6 +184,19 @@ class Review(SecondTest):
         self.assertEqual((event["repeat"]["weekdays"], event["starts"]), (["mon"], "09:00"))
         self.assertNotIn("law-advice", json.dumps(list(after.values())))
 
+    def test_details_are_reviewed_however_she_spelt_them(self):
+        offered = {"small-help": ("每天8点半就能来", "每天8点半就能来"),
+                   "property": ("急事打139-0000-1111", "急事打139-0000-1111"),
+                   "appointment": ("就在建设路66号", "就在湖滨路 9 号"),
+                   "steward-call": ("请打(0751)812-3456", "请打0751-8999000")}
+        for form, (line, _) in offered.items():
+            page = self.client.get(
+                f"/counter/content/request/edit/{self.first}-{form}?station={self.first}")
+            review = submit(self.client, page, 'id="editor"', {"do": "publish", "f.line": line})
+            submit(self.client, review, 'data-part="publish"')
+        answers = self.open_review()[1].values()
+        self.assertEqual([line for _, line in offered.values() if line not in answers], [])
+
     def test_a_fact_that_has_changed_since_the_review_is_shown_first(self):
         page, _ = self.open_review()
         Guide(self.hub, self.client, self.first).load(write_csv([("事项", "地点"), ("甲登记", "甲楼")]))
