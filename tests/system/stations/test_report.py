@@ -1,7 +1,8 @@
 """Each countable act is done once at a wizard-made station, by each way in, and every row of the
 report must show the number of acts: on the page, in Excel and on paper.
 
-The comparison is also made with nothing done, and while a kiosk is silent.
+The comparison is also made with nothing done, and while a kiosk is silent or retired. The page of
+use must give each way in its share of the requests and bookings.
 """
 
 import collections
@@ -19,13 +20,14 @@ from system.privacy import wizard_station
 from system.recount import printed
 from system.stations.test_programmes import StationTest
 from system.upgrade.updating import Manager
-from system.upgrade.users import expect, submit, text
+from system.upgrade.users import call_api, expect, submit, text
 
 DASH, MONTH = "—", "2027-01"
 # These rows are 0 only where something could have been recorded, and a rate needs a denominator.
 PEOPLE = ("家庭户", "居民", "60 岁及以上", "困难群众", "上门探访")
-UNKNOWN = (*PEOPLE, "按时办好率", "满意率", "发放宣传资料", "来访人次")
+UNKNOWN = (*PEOPLE, "按时办好率", "满意率", "发放宣传资料", "来访人次", "志愿服务时长")
 SERVICES = ("骑手签到", "参加人次", "受理事项", "借用物品", "领取物资")
+WAYS = ("kiosk", "phone", "desk")  # in the order of the page of use
 UNITS = {"人", "户", "件", "份", "场", "人次", "小时", "%"}
 CONTACT = " 13800376021 contact.agree submit"
 HAIRCUT = {"days": "tue", "hours": "10:30-12:00", "where": "大厅"}  # Its check-in is open.
@@ -63,6 +65,7 @@ class Report(StationTest):
     def begin(self, answers):
         self.own, self.kiosk = wizard_station.start(self.stage, answers)
         self.hub, self.acts, self.known = self.own.hub, collections.Counter(), {}
+        self.ways = collections.Counter()
         self.sign_in_again()
 
     def sign_in_again(self):
@@ -116,9 +119,19 @@ class Report(StationTest):
             else:
                 self.assertNotIn("没连上", words)
 
-    def did(self, act, *names, n=1):
+    def check_shares(self, where):
+        page = text(self.client.get("/counter/figures/use?period=" + MONTH))
+        total = self.ways.total()
+        self.assertEqual(re.findall(r"<b>(\d+) 件（(\d+)%）", page),
+                         [(str(self.ways[way]), str(int(100 * self.ways[way] / total + 0.5)))
+                          for way in WAYS if total], where)
+
+    def did(self, act, *names, n=1, way=None):
+        """`way` is given for a request or a booking that has a share on the page of use."""
         self.acts.update(dict.fromkeys(names, n))
+        self.ways.update([way] if way else [])
         self.check_page(act)
+        self.check_shares(act)
 
     # ---- the ways in ----
 
@@ -140,6 +153,16 @@ class Report(StationTest):
         self.kiosk.wait_handed_over()
         self.touch("nav.end?")
 
+    def as_staff_at_kiosk(self, way):
+        self.sign_in(self.kiosk, self.own.badge, self.own.pin)
+        self.at_kiosk("staff.ledgers " + way)
+
+    def send_from_phone(self, path, typed):
+        phone = Client(self.hub.port)
+        phone.follow = lambda page: page  # It would be led to the public address.
+        sent = submit(phone, phone.get(path), 'name="nonce"', {**typed, "f.consent": "1"}, path)
+        self.assertEqual(sent.status, 303, plain(text(sent)))
+
     def follow(self, page, part):
         return self.client.get(next(link for link in page.links if part in link))
 
@@ -149,17 +172,18 @@ class Report(StationTest):
     def request_by_each_way(self):
         self.at_kiosk("menu.report item.*property place.*estate-1 place.3 place.2 field.what.light"
                       " form.next" + CONTACT)
-        self.did("a report at the kiosk", "受理事项", "上报隐患和问题")
+        self.did("a report at the kiosk", "受理事项", "上报隐患和问题", way="kiosk")
         report = self.last_ticket()
-        phone, path = Client(self.hub.port), f"/R/{self.own.id}/message"
-        phone.follow = lambda page: page  # It would be led to the public address.
-        form, = phone.get(path).forms
-        words = {name: "想问一下" for name in form.typed if name.startswith("f.a.")}
-        sent = submit(phone, phone.get(path), 'name="nonce"', {**words, "f.consent": "1"}, path)
-        self.assertEqual(sent.status, 303, plain(text(sent)))
-        self.did("a message from a phone", "受理事项")
+        self.send_from_phone(f"/R/{self.own.id}/message", {"f.a.words": "想问一下"})
+        self.did("a message from a phone", "受理事项", way="phone")
+        key = re.search(r"yzk_\S+", self.hub.ctl("api", "add", "--name", "city", "--station",
+                                                 self.own.id, "--rights", "read,file"))[0]
+        for _ in range(2):
+            call_api(self.hub, key, "/requests", {"station": self.own.id, "kind": "message",
+                                                  "answers": {"words": "转办"}}, once="same")
+        self.did("a request that another system has sent twice", "受理事项")
         send(self.client, self.open("new"), {"what": "门锁坏了", "f.a.how-urgent": "usual"})
-        self.did("a note at the desk", "受理事项")
+        self.did("a note at the desk", "受理事项", way="desk")
 
         page = submit(self.client, self.open("matter/" + report), 'value="take"')
         page = submit(self.client, self.open(f"matter/{report}/done"), "确认办好了", {"note": "换了灯"})
@@ -200,13 +224,23 @@ class Report(StationTest):
         self.touch("menu.services item.*haircut session.*haircut* session.book" + CONTACT)
         slip = self.kiosk.wait_handed_over().of_role("qr")[0].value
         self.kiosk.end_visit()
-        self.did("a booking, which is no attendance yet")
+        self.did("a booking, which is no attendance yet", way="kiosk")
         self.kiosk.scan_until(slip, lambda tree: tree.screen != "home")
         self.at_kiosk("*check_in?")
         self.did("its check-in at the kiosk", "活动场次", "参加人次")
         session = self.hub.report("booking")[0]["session"]
+        path = f"/S/{self.own.id}/activities/{session}"
+        turns = Client(self.hub.port).get(path).forms[0].fields["f.turn"]
+        self.send_from_phone(path, {"f.seats": "1", "f.turn": turns[-1], "phone": "13800376024"})
+        self.did("a booking from a phone", way="phone")
+        submit(self.client, self.follow(self.open("participants/" + session), "/new/book/"),
+               'name="f.seats"', {"f.seats": "1", "f.turn": turns[-2], "f.consent": "1"})
+        self.did("a booking at the desk", way="desk")
+        for _ in range(2):
+            submit(self.client, self.open("participants/" + session), 'value="check_in"')
+            self.did("a check-in at the desk", "参加人次")
         submit(self.client, self.open("participants/" + session), 'action="/counter/there"')
-        self.did("a guest without a booking at the desk", "参加人次")
+        self.did("a guest without a booking at the desk", "参加人次", way="desk")
 
     def add_resident(self):
         submit(self.client, self.open(f"ledger/people/new/{self.own.id}-estate-1/3"), "f.unit",
@@ -220,6 +254,31 @@ class Report(StationTest):
         self.did("the first resident", "家庭户", "居民")
         expect(self.client.get(re.search(r'href="(/counter/ledger/figures/[\w-]+)"',
                                          text(self.open("figures")))[1]), "群体画像")
+
+    def visit_by_each_way(self):
+        person = self.hub.rows("SELECT id FROM resident")[0]["id"]
+        for result, names in ("seen", ["上门探访"]), ("phoned", []):
+            submit(self.client, self.open("ledger/care/enter/" + person), 'value="result.seen"',
+                   {"part": "result." + result, "f.consent.yes": "1"})
+            self.did("a visit's result at the desk: " + result, *names)
+        self.as_staff_at_kiosk("ledger.care due.1 result.seen")
+        self.did("a visit noted at the kiosk", "上门探访")
+
+    def volunteer_by_each_way(self):
+        """Hours can be noted only once the station has a team, and until then they are unknown."""
+        self.start("teams.nursing-group")
+        self.kiosk.wait_revision()
+        self.known["志愿服务时长"] = "0"
+        page = submit(self.client, self.open("ledger/volunteers/name"), 'value="volunteer.save"',
+                      {"f.name": "陈晓", "part": "volunteer.save"})
+        self.did("a volunteer, who has no hours yet")
+        submit(self.client, self.follow(page, "/add"), 'value="hours.save"',
+               {"f.what": self.own.id + "-team-service", "f.day": "2027-01-11", "f.minutes": "120",
+                "part": "hours.save"})
+        self.did("hours noted at the desk", "志愿服务时长", n=2)
+        self.as_staff_at_kiosk("volunteers volunteer.1 volunteer.hours what.* day.2027-01-12"
+                               " minutes.180 hours.save")
+        self.did("hours noted at the kiosk", "志愿服务时长", n=3)
 
     def fall_silent(self, way, *names):
         """The kiosk takes one more act while the hub is away, and is then off for two days."""
@@ -256,6 +315,8 @@ class Report(StationTest):
         self.enter("leaflets", "发放宣传资料")
         self.enter("visitors", "来访人次")
         self.enter_a_resident()
+        self.visit_by_each_way()
+        self.volunteer_by_each_way()
         self.check_everything()
         self.fall_silent("menu.lend item.*umbrellas submit", "借用物品")
 
@@ -298,6 +359,21 @@ class Report(StationTest):
                                      and "2026-12-" not in link))
         self.assertEqual({number for table in read_tables(december)
                           for number in read_numbers(table).values()}, {DASH})
+
+    def test_a_retired_kiosk_still_lacks_its_silent_days(self):
+        self.begin(stations.REST_STOP)
+        self.kiosk.stop()
+        self.stage.clocks.pass_s(2 * 86400)
+        other = self.own.start_kiosk()  # It is retired while in contact, so nothing is missing.
+        for number in 1, 2:
+            self.hub.ctl("retire", f"{self.own.id}-{number}")
+        other.stop()
+        self.stage.clocks.pass_s(20 * 86400)
+        self.sign_in_again()
+        self.check_everything(MISSING)
+        for period, kiosks in ("2026-12", ""), (MONTH, "1"), ("2027-02", ""), ("2027-q1", "1"):
+            page = self.client.get("/counter/figures?period=" + period)
+            self.assertEqual(set(re.findall(r"(\d)\s号机从", text(page))), set(kiosks), period)
 
     def test_an_older_release_kept_0_households(self):
         self.own = stations.start(self.stage, stations.CENTRE)

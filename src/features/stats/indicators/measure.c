@@ -25,6 +25,7 @@
 #include "features/riders/measure_sql.h"
 #include "features/roster/card.h"
 #include "features/stats/indicators/subjects.h"
+#include "features/teams/content.h"
 #include "features/teams/measure_sql.h"
 #include "features/teams/unrecorded.h"
 #include "features/wall/measure_sql.h"
@@ -53,6 +54,19 @@ void reading_add(struct reading *reading, struct counted row)
     reading->rows[reading->n++] = row;
 }
 
+/* Whether the station has volunteers on record, or a kind of event at which it could note them. */
+static bool keeps_volunteers(const struct count *count)
+{
+    const struct catalogue *catalogue = count->catalogue;
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_OCCASION); i++) {
+        if (catalogue_is_for(catalogue_occasions(catalogue)[i].station, count->station)) {
+            return true;
+        }
+    }
+    return db_int(count->store->db, 0, "SELECT 1 FROM volunteer WHERE station = ?1 LIMIT 1", "s",
+                  count->station) != 0;
+}
+
 const struct reading *measure_read(struct count *count, enum measure measure, struct months months)
 {
     months = measure_is_stock(measure) ? (struct months){0} : months;
@@ -70,8 +84,9 @@ const struct reading *measure_read(struct count *count, enum measure measure, st
                                     .until = instant_of_day(months.last + 1, 0),
                                     .next = count->readings};
         count->readings = reading;
-        reading->is_unknown =
-            measure_row(measure)->is_of_people && !count_has_register(count->store, count->station);
+        reading->is_unknown = measure_row(measure)->is_of_people
+                                  ? !count_has_register(count->store, count->station)
+                                  : measure == MEASURE_VOLUNTEER_HOURS && !keeps_volunteers(count);
         if (!reading->is_unknown) {
             measure_row(measure)->read(reading);
         }
