@@ -6,7 +6,10 @@ reader.
 """
 
 import collections
+import html
 import os
+import pathlib
+import re
 import subprocess
 import sys
 
@@ -18,8 +21,9 @@ import stations
 import test_markers
 import wizard_station
 from markers import Markers
-from reader import Reader
-from stage import wait_until
+from reader import Reader, resolve
+from stage import ROOT, wait_until
+from system.upgrade.users import submit, text
 from writer import Writer
 
 
@@ -59,30 +63,60 @@ class WizardMarkerTest(test_markers.MarkerTest):
             Reader(here, role, here.hire(word, own.id)).survey(*self.list_telling())
             for role, word in (("a greeter", "greeter"), ("an officer of no grid", "officer"))]
         for reader in readers:
-            for text, paths in reader.saw.items():
-                marker = self.markers[text]
+            for seen, paths in reader.saw.items():
+                marker = self.markers[seen]
                 if self.is_confidential(marker) or not test_markers.matches(
                         marker.name, rules.MAY_READ[reader.role]):
                     self.report("shown", marker, test_markers.name_page(reader, paths))
         self.assertFalse(self.findings, "\n".join(self.describe_findings()))
         self.read_as_viewer()
 
-    def read_as_viewer(self):
-        """A viewer follows every link, and tries each address where the manager saw a marker."""
-        viewer = Reader(self.station, "a viewer", self.station.hire("viewer", self.station.own.id))
-        paths = [link for link in dict.fromkeys(viewer.navigation) if not link.endswith(".css")]
+    def fill_the_figures(self):
+        """Adds a resident, and a kiosk's day on which a visitor has searched for a marker."""
+        here, kiosk = self.station.own.id, self.station.kiosk
+        submit(self.manager, self.manager.get(f"/counter/ledger/people/new/{here}-estate-1/3"),
+               "f.unit", {"f.name": self.markers.new("f.name", "the register"), "f.unit": "1",
+                          "f.room": "201", "part": "people.save"})
+        self.assertEqual(len(self.hub.rows("SELECT id FROM resident")), 1)
+        kiosk.tap("home.search")
+        kiosk.type(self.markers.new("field.search", "the kiosk"))
+        kiosk.wait(lambda tree: tree.settled and tree.node("field.search").value)
+        kiosk.end_visit()
+        kiosk.stop()
+        self.stage.clocks.pass_s(86400)
+        kiosk.start()
+        self.hub.wait_report("use", what="missed")
+
+    def follow_every_link(self, viewer):
+        """Returns the addresses that she was led to. Earlier years are empty, and are left out."""
+        paths = ["/counter"]
         for path in paths:
             page = viewer.get(path)
             self.assertEqual(page.status, 200, path)
-            self.assertRegex(path, r"^/counter/(figures|use)\b")
             self.assertEqual([form.action for form in page.forms if form.method == "POST"],
                              ["/counter/out"] if page.forms else [])
-            paths += dict.fromkeys(link for link in page.links if link not in paths)
             if ".pdf" in path:
                 words = subprocess.run(["pdftotext", "-", "-"], input=page.body, check=True,
                                        capture_output=True).stdout
                 self.assertEqual(self.markers.found_in(words), [], path)
-        self.assertTrue(any(".xlsx" in path for path in paths))
+            elif page.forms:
+                links = (resolve(page.path, html.unescape(link)) for link in re.findall(
+                    r'<(?:a|button) [^>]*?(?:href|formaction)="([^"#][^"]*)"', text(page)))
+                paths += dict.fromkeys(link for link in links if link not in paths
+                                       and not re.search("period=202[56]", link))
+            self.assertLess(len(paths), 100)
+        return paths
+
+    def read_as_viewer(self):
+        """A viewer follows every link, and tries each address where the manager saw a marker."""
+        self.fill_the_figures()
+        viewer = Reader(self.station, "a viewer", self.station.hire("viewer", self.station.own.id))
+        paths = self.follow_every_link(viewer)
+        source = pathlib.Path(ROOT, "src/hub/web/routes/routes.c").read_text("utf-8")
+        table = re.search(r"viewer_routes\[\] = .*?};", source, re.S)[0]
+        self.assertEqual({path.partition("?")[0].removeprefix("/counter") for path in paths},
+                         set(re.findall(r'{"([^"]*)", (?!NULL)', table)) - {"/"})
+        self.assertIn('<svg class="chart"', text(viewer.get("/counter/figures/use")))
         tried = {path for seen in self.manager.saw.values() for path in seen}
         tried |= {"/counter/alerts", "/counter/pulse", "/counter/more", "/counter/ledger/figures"}
         for path in tried:
