@@ -3,8 +3,10 @@
 import ending
 import ledger_forms
 import plain_client
+import stations
 from ctl.test_restore import Scene
-from stage import wait_until
+from hub.web.test_intake import send
+from stage import StageTest, wait_until
 
 WARNING = "日期一下子跳了"
 
@@ -26,6 +28,31 @@ class DoubtedClock(Scene):
         self.assertRegex(page.body.decode(), r'href="/counter/admin[^>]*aria-current')
         ledger_forms.fill(member, page, "clock.confirm", {})
         self.assertNotIn(WARNING, member.get("/counter").body.decode())
+
+
+class CorrectedClock(StageTest):
+    def restart(self, own, days):
+        own.hub.stop()
+        self.stage.clocks.pass_s(0, days * 86400)
+        own.hub.start()
+        own.client.sign_in(own.manager)
+
+    def test_a_correction_while_the_hub_is_off_gives_requests_their_dates(self):
+        own = stations.start(self.stage, stations.CENTRE)
+        own.start_kiosk().stop()  # Staff file requests only at a station that has a kiosk.
+        # A restore leaves the replaced database, which the hub looks after first when it starts.
+        backup = self.stage.folder + "/night.db"
+        own.hub.ctl("backup", backup)
+        own.hub.stop()
+        own.hub.ctl("restore", backup)
+        own.hub.start()
+        for days in 400, -400:
+            self.restart(own, days)
+            send(own.client, own.client.get("/counter/new"),
+                 {"what": "门锁坏了", "f.a.how-urgent": "usual"})
+        wait_until(lambda: own.hub.rows("SELECT 1 FROM op WHERE kind = 'redate'"), "the new dates")
+        first, second = ((row["filed_at"][:10], row["due_at"]) for row in own.hub.report("request"))
+        self.assertEqual(first, second)
 
 
 if __name__ == "__main__":

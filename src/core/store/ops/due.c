@@ -239,7 +239,9 @@ static enum status run_ops(struct store *store, instant now, instant *next_at)
 
 enum status store_run_due(struct store *store, instant now, instant *next_at)
 {
-    if (store->copies_end != 0 && store->copies_end <= now) {
+    /* prove_time forgets that the clock was ahead, so after a correction run_ops must be first. */
+    if (store->copies_end != 0 && store->copies_end <= now &&
+        !(is_hub(store) && was_ahead(store, now))) {
         copies_forget(store, now, is_hub(store) ? prove_time(store, now).proved : now);
     }
     enum status status = run_ops(store, now, next_at);
