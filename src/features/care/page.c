@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/presence.h"
+#include "core/staff/unconfirmed.h"
 #include "core/store/internal.h"
 #include "lib/db/rehearsal.h"
 
@@ -61,6 +62,11 @@ struct care_case care_case_of(struct ledger_call *call, const struct care_file *
                             .may = care_may(call->member, file)};
     care_stand(call->store, file, call->now, &one.standing);
     one.task = care_find_task(call->store, call->member, file, &one.standing, call->now);
+    /* An account that awaits confirmation after a restore may be that of a dismissed steward. A
+     * call that she does not make becomes an alert, which she can take. */
+    if (one.task == CARE_TASK_CALL && !one.may && unconfirmed_is(call->store, call->member)) {
+        one.task = CARE_TASK_NONE;
+    }
     /* A kiosk would refuse the result of a task that only the hub knows of. */
     one.is_called =
         one.task != CARE_TASK_NONE && (call->is_browser || one.standing.alert != CARE_CALM);

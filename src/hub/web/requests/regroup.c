@@ -6,6 +6,7 @@
 #include "core/domain/number.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
+#include "core/staff/unconfirmed.h"
 #include "features/duplicates/merged.h"
 #include "features/duplicates/reclassify.h"
 #include "features/duplicates/ties.h"
@@ -22,7 +23,8 @@ bool regroup_is_move(int kind)
     return kind == OP_RECLASSIFY || kind == OP_MERGE;
 }
 
-/* A member who may not read a discreet request must not learn its kind from the choices. */
+/* A member who may not read a discreet request must not learn its kind from the choices.
+ * An account that awaits confirmation after a restore must not read the other requests there. */
 bool regroup_is_offered(const struct request_view *view)
 {
     struct request_ties ties;
@@ -30,7 +32,8 @@ bool regroup_is_offered(const struct request_view *view)
     return member_may(role, RIGHT_PASS, &view->rights) &&
            (!view->summary.is_discreet || member_may(role, RIGHT_OPEN_REQUEST, &view->rights)) &&
            request_ties_read(view->reader.store, view->summary.ticket, &ties) && ties.is_open &&
-           str_equal(ties.lead, view->summary.ticket);
+           str_equal(ties.lead, view->summary.ticket) &&
+           !unconfirmed_is(view->reader.store, &view->turn->member);
 }
 
 static const char *show_number(struct html *html, const char *ticket)

@@ -341,19 +341,31 @@ static enum counter_next dispatch_outsider(struct turn *turn)
     return turn->request->form != NULL ? take_form(turn, route) : route->show(turn);
 }
 
+static bool is_own_alarm(struct turn *turn, const char *typed)
+{
+    char ticket[TICKET_SIZE];
+    return number_parse(typed, ticket) && unconfirmed_may_open(turn->store, &turn->member, ticket);
+}
+
+/* A form names its request itself, whatever its address says. After a merge, the page of the
+ * member's request would show the other one. */
+static bool is_move_on_own_alarm(struct turn *turn, const char *form)
+{
+    return is_own_alarm(turn, form_take_pasted(form, "ticket", false, turn->arena)) &&
+           op_kind_parse(form_take_pasted(form, "move", false, turn->arena)) != OP_MERGE;
+}
+
 /* Returns whether a member whose account is not confirmed yet may use this route. Allowed are
  * public pages, the ledgers, which check rights themselves, and the request of the member's
  * alarm. */
 static bool is_open_to_unconfirmed(struct turn *turn, const struct route *route)
 {
-    char ticket[TICKET_SIZE];
     const char *form = turn->request->form;
     if (route->show == requests_show_one || route->take == counter_take_move) {
-        const char *typed = route->show != NULL
-                                ? arena_strndup(turn->arena, turn->rest, strcspn(turn->rest, "/"))
-                                : form_take_pasted(form, "ticket", false, turn->arena);
-        return number_parse(typed, ticket) &&
-               unconfirmed_may_open(turn->store, &turn->member, ticket);
+        return (route->show == NULL ||
+                is_own_alarm(turn,
+                             arena_strndup(turn->arena, turn->rest, strcspn(turn->rest, "/")))) &&
+               (form == NULL || is_move_on_own_alarm(turn, form));
     }
     if (route->show == counter_show_ledger) {
         return !ledger_is_file(turn->request->path) && !str_starts(turn->rest, PEOPLE_IMPORT_PATH);
