@@ -103,17 +103,16 @@ class GuidePictures(PageTest):
         browser = self.browser
         self.sign_in_as("greeter")
         browser.follow(".queue .primary")
-        for words, urgency in (("楼道里有燃气味", "danger"), ("厨房水管漏水", "soon")):
-            browser.go("/new")
-            browser.click("#jot-what")
-            browser.type(words)
-            browser.click(".jot [value=%s]" % urgency)
-            browser.follow(".jot .primary")
+        # A request about danger would put its alarm's red bar above every later picture.
+        browser.go("/new")
+        browser.click("#jot-what")
+        browser.type("厨房水管漏水")
+        browser.click(".jot [value=soon]")
+        browser.follow(".jot .primary")
         browser.go("")
         self.take("today")
-        for _ in range(2):  # Then no alert is left above the other pictures.
-            browser.follow("#pressing button")
-            browser.go("")
+        browser.follow("#pressing button")
+        browser.go("")
         browser.follow("#pressing button")
         self.take("request")
         browser.go("/guests")
@@ -151,11 +150,11 @@ class GuidePictures(PageTest):
         self.press("墨韵书法班")
         browser.wait("[...document.querySelectorAll('main img')].some(one => one.naturalWidth > 0)")
         self.take("editor")
-        for name, entry, path in (("rota", "/admin", "/ledger/rota"),
-                                  ("chain", "/ledger/alarm", "/alarm_chain")):
-            browser.go(entry)
-            browser.go(path)
-            self.take(name)
+        browser.go("/ledger/rota")
+        self.take("rota")
+        browser.go("/ledger/alarm")
+        browser.go("/alarm_chain")
+        self.take("chain")
         browser.go("/ledger/alarm")
         for words in ("有人走失", "就在驿站", "吹哨"):
             self.press(words)
