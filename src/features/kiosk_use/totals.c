@@ -30,10 +30,11 @@ struct use_last use_find_last(struct store *store, const char *kiosk)
     }
     day_number touched = touched_at != 0 ? day_of_instant(touched_at) : 0;
     day_number visited = (day_number)query_int(query, 0);
+    day_number reported = (day_number)query_int(query, 2);
     last.day = touched > visited ? touched : visited;
+    last.visit_day = touched > reported ? last.day : visited;
     day_number since = last.day != 0 ? last.day : (day_number)query_int(query, 1);
-    day_number until =
-        touched != 0 ? day_of_instant(query_int(query, 3)) : (day_number)query_int(query, 2) + 1;
+    day_number until = touched != 0 ? day_of_instant(query_int(query, 3)) : reported + 1;
     query_end(query);
     last.unused_days = until - since >= USE_UNUSED_DAYS ? until - since : 0;
     return last;

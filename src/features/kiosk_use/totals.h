@@ -8,7 +8,10 @@
 enum { USE_UNUSED_DAYS = 14 }; /* after which staff are told that nobody uses a kiosk */
 
 struct use_last {
-    day_number day;  /* on which it was last touched or had a visit; 0: none is known */
+    day_number day; /* on which it was last touched or had a visit; 0: none is known */
+    /* Like `day`, but a touch does not count on a day whose totals have arrived. It may have been a
+     * technician's, or part of a confidential visit. */
+    day_number visit_day;
     int unused_days; /* that it is known to have been unused; 0 below USE_UNUSED_DAYS */
 };
 struct use_last use_find_last(struct store *store, const char *kiosk);

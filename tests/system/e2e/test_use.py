@@ -231,12 +231,26 @@ class UseTest(FormTest):
         self.assertTrue(book.body.startswith(b"PK"))
         return director
 
-    def test_a_week(self):
+    def open_station(self):
         self.expected = collections.Counter()
         self.hub = self.stage.start_hub(counter=True)
         self.manager = self.hub.ctl("staff", "add", "--id", "wang", "--name", "王", "--role",
                                     "head", "--station", "demo")
         self.kiosk = self.stage.start_kiosk()
+
+    def test_a_day_without_visits_is_not_the_last_use(self):
+        self.open_station()
+        self.search("buxianghuole")
+        self.kiosk.end_visit()
+        self.pass_in_service(3600)
+        wait_until(lambda: find_cells(self.get(PAGE), "demo-1")[-1] == "1月12日", "the touch")
+        self.pass_in_service(DAY_S)
+        wait_until(lambda: self.hub.report("use", what="seconds"), "the day's totals")
+        cells = find_cells(self.get(PAGE), "demo-1")
+        self.assertEqual((cells[0], cells[-1]), ("0", "—"))
+
+    def test_a_week(self):
+        self.open_station()
         self.stage.start_kiosk().kill9()  # It never reports.
         self.play_week()
         self.check_view()

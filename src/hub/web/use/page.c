@@ -77,8 +77,8 @@ static void put_kiosk(struct html *html, const struct kiosk_line *line, bool is_
     put_cell(html, MSG_USE_HOURS, is_known, text_number(html->arena, use_count_hours(kiosk)));
     put_cell(html, MSG_USE_PRINTS, is_known, text_number(html->arena, kiosk->totals[USE_PRINTS]));
     put_cell(html, MSG_USE_MISSED, is_known, text_number(html->arena, kiosk->totals[USE_MISSED]));
-    put_cell(html, MSG_USE_LAST, kiosk->last.day != 0,
-             text_date(html->arena, html->lang, instant_of_day(kiosk->last.day, 0)));
+    put_cell(html, MSG_USE_LAST, kiosk->last.visit_day != 0,
+             text_date(html->arena, html->lang, instant_of_day(kiosk->last.visit_day, 0)));
     html_write(html, "</tr>\n");
 }
 
