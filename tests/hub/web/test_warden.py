@@ -47,7 +47,10 @@ class WardenTest(PageTest):
         browser.wait_for("[name=role]")
         browser.click("[name=name]")
         browser.type("周桂芳")
-        browser.click("[value=warden]")
+        for role, has_grids in ("viewer", False), ("officer", True), ("warden", False):
+            browser.click("[value=%s]" % role)
+            grids = "document.querySelector('[name^=grid]').closest('fieldset')"
+            self.assertEqual(browser.value(grids + ".offsetHeight > 0"), has_grids, role)
         browser.follow("main footer .primary")
         self.check(browser, "link", (1366, 768))
         address = browser.value("document.querySelector('#offer').dataset.address")

@@ -180,7 +180,7 @@ static void put_grids(const struct turn *turn, struct html *html, const struct a
     struct markup choices = html_cut(html, mark);
     if (!markup_is_empty(choices)) {
         html_write(html,
-                   "<fieldset><legend>%s <small>%s</small></legend>"
+                   "<fieldset class=\"staff-grids\"><legend>%s <small>%s</small></legend>"
                    "<div class=\"choices\">%s</div><p class=\"hint\">%s</p></fieldset>\n",
                    html_say(html, MSG_ADMIN_GRIDS), html_say(html, MSG_ADMIN_GRIDS_HINT), choices,
                    html_say(html, MSG_ADMIN_GRIDS_LINE));
