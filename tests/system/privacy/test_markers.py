@@ -218,7 +218,8 @@ class MarkerTest(StageTest):
         self.assertLessEqual(made, set(kinds))
         for kind in set(kinds) - made:
             has_text = kind not in examples or HAS_TEXT.search("\n".join(examples[kind]))
-            if has_text and kind != "edit":  # The studio is left out, since it edits the content.
+            # An edit changes only content, and only a kiosk of 0.8 sends search_miss.
+            if has_text and kind not in ("edit", "search_miss"):
                 miss("the op " + kind, "it was never made, and ops.txt has a text for it or no row")
         marked = {one.op["kind"] for one in self.markers.values() if one.op}
         print("%d markers in %d kinds of op; %d more kinds were made without a text field, and %d"
