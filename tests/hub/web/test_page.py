@@ -89,6 +89,27 @@ class CounterTest(PageTest):
         self.assertIn("还在漏水", browser.text())
         self.show(browser, "redo")
 
+    def test_a_request_closed_by_mistake_claims_no_call(self):
+        self.begin(count=1)
+        ticket = self.hub.report("request")[0]["ticket"]
+        browser = self.open_browser()
+        self.sign_in(browser, self.li)
+        browser.open(self.page + "/counter/matter/" + ticket)
+        browser.click(".actions summary")
+        browser.follow("[value=shortcut] ~ button")
+        browser.wait_for("[name=note]")
+        self.assertNotIn("先联系", browser.text())
+        browser.follow(".dock .primary")
+        browser.follow(".actions a[href$='/redo']")
+        browser.click("[name=note]")
+        self.assertNotIn("居民怎么说", browser.text())
+        browser.type("点错了")
+        browser.follow(".dock .primary")
+        browser.wait_for(".notice.good")
+        self.assertEqual(self.state(ticket), "filed")
+        self.assertIn("改回没办完", browser.text())
+        self.assertNotIn("回访后", browser.text())
+
     def test_a_call_keeps_the_promise_of_a_contact(self):
         content = shutil.copytree(os.path.join(ROOT, "kiosk-config"),
                                   os.path.join(self.stage.folder, "content"))

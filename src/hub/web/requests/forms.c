@@ -255,7 +255,8 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
     const char *page = goes_on ? job->page : is_referral ? REQUEST_REFER : op_kind_word(kind);
     counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "/matter/%s%s%s", job->ticket,
                                           has_page ? "/" : "", has_page ? page : ""));
-    if (session_find(&job->counter->sessions, job->cookie, &session) == SESSION_IN) {
+    /* The advice to ring the resident first does not fit work that is already done. */
+    if (!goes_on && session_find(&job->counter->sessions, job->cookie, &session) == SESSION_IN) {
         session->outcome = is_accepted ? OUTCOME_DONE
                            : is_judged ? OUTCOME_REFUSED
                                        : OUTCOME_FAILED;
