@@ -99,11 +99,13 @@ class GuideTest(PageTest):
         self.assertLessEqual(browser.value("document.documentElement.scrollWidth"), 320)
 
     def test_the_words_on_buttons_exist(self):
-        """A label may leave out the number or name that its message has at either end."""
+        """A label may leave out the number or name that its message has at either end, a plus sign
+        before it, and an explanation after it."""
         labels = set()
         for path in pathlib.Path(ROOT, "assets/lang").rglob("zh.po"):
             for text in re.findall(r'^msgstr "(.+)"$', path.read_text("utf-8"), re.MULTILINE):
                 labels.add(re.sub(r"^\{1\}|[ （]*\{1\}( 处)?）?$", "", text))
+                labels.add(re.sub(r"^＋ |（.+）$|：.+$", "", text))
         words = {word for path in GUIDE.glob("*.html")
                  for word in re.findall("<b>(.*?)</b>", path.read_text("utf-8"))}
         self.assertIn("我来接单", words)
