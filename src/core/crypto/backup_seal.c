@@ -20,13 +20,14 @@ enum {
     KEYS_MAX = 256 << 10,
 };
 
-/* The script yizhan-backup reads this first line too. */
+/* The first line of an encrypted backup file, for each kind of backup. The shell script
+ * yizhan-backup compares this line to recognise a PostgreSQL dump, so the two must stay in step. */
 static const char *const titles[BACKUP_KINDS] = {
     "yizhan sealed 1 sqlite3\n", "yizhan sealed 1 pg_dump\n", "yizhan sealed 1 journal\n"};
 
-/* The header of a sealed backup, as stored in the file. The sealed keys follow it, and the first
- * chunk authenticates both. Numbers are big-endian. The data ends with a chunk shorter than CHUNK,
- * which may be empty. */
+/* The header of an encrypted backup, as stored in the file, with big-endian numbers. The hub's
+ * encrypted keys follow it, and then the data in encrypted chunks. The first chunk also
+ * authenticates the header and the keys. The last chunk is shorter than CHUNK, and may be empty. */
 struct stored_head {
     unsigned char title[TITLE_LEN], hub[KEY_SIZE], lock[ID_BYTES];
     unsigned char made_at[NUMBER], kept_until[NUMBER], keys_len[NUMBER], data_len[NUMBER];
@@ -48,8 +49,8 @@ static void put_number(unsigned char out[NUMBER], int64_t number)
     }
 }
 
-/* Reads a big-endian number. The first two bytes are left out, so that no sum of these numbers
- * overflows. */
+/* Reads an 8-byte big-endian number from a backup's header. The top two bytes are ignored, so that
+ * adding up lengths from a damaged or forged file cannot overflow. */
 static int64_t take_number(const unsigned char bytes[NUMBER])
 {
     int64_t number = 0;

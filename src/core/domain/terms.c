@@ -13,15 +13,17 @@ static bool is_request(const struct ticket_terms *terms)
     return terms->state >= TERMS_OPEN;
 }
 
-/* Returns whether the session's end must be told separately. It need not be if the end or the
- * length is unchanged, or if the booking has its own time slot. */
+/* Returns whether a booked session's end time is news in itself, comparing what the resident was
+ * told (`known`) with the current facts (`truth`). It is not if the end is unchanged, if the whole
+ * session has only shifted, or if the resident has an individual time slot. */
 static bool has_other_end(const struct ticket_terms *known, const struct ticket_terms *truth)
 {
     return !truth->has_turns && known->ends_at != truth->ends_at &&
            known->ends_at - known->starts_at != truth->ends_at - truth->starts_at;
 }
 
-/* Returns whether the time to come differs from the known one. For a holder without an assigned
+/* Returns whether the time at which the resident should arrive (`truth`) differs from the time that
+ * the resident was told (`known`). For a resident without a confirmed place or an assigned arrival
  * time, the session's start is compared. */
 static bool has_other_time(const struct ticket_terms *known, const struct ticket_terms *truth)
 {

@@ -10,14 +10,17 @@
     " ORDER BY e.turn DESC LIMIT 1)"
 #define LAST_TURN(kinds) "coalesce(" LAST("turn", kinds) ", 0)"
 #define NUMBER(value) "CAST(" value " AS TEXT) || ' ' || "
-/* The instant of the Beijing time x.was, such as "2027-01-12 09:30". Its years begin in March. */
+/* WAS_AT is SQL that converts the column x.was, a Beijing time such as "2027-01-12 09:30", to Unix
+ * seconds. PART reads one number from that text. YEAR counts years from March, so that a leap day
+ * falls at the end of a year. */
 #define PART(from, len) "CAST(substr(x.was, " #from ", " #len ") AS INTEGER)"
 #define YEAR "(" PART(1, 4) " - CASE WHEN " PART(6, 2) " < 3 THEN 1 ELSE 0 END)"
 #define WAS_AT                                                                                     \
     "((" YEAR " * 365 + " YEAR " / 4 - " YEAR " / 100 + " YEAR                                     \
     " / 400 + (153 * ((" PART(6, 2) " + 9) % 12) + 2) / 5 + " PART(                                \
         9, 2) " - 719469) * 86400 + " PART(12, 2) " * 3600 + " PART(15, 2) " * 60 - 28800)"
-/* Terms as core/domain/terms.h stores them. */
+/* BOOKED and ASKED are SQL that builds the facts of a booking and of a request as one text, in the
+ * space-separated format of terms_write() in core/domain/terms.c. */
 #define BOOKED(state, off, start, longer, place)                                                   \
     NUMBER(state)                                                                                  \
     NUMBER(off)                                                                                    \
@@ -29,18 +32,21 @@
     "'0 0 0 0 0 ' || " NUMBER("x.due_at") NUMBER(visit)                                            \
         NUMBER(until) "'0 ' || " NUMBER(replies) "''"
 
-/* One statement is longer than the least that C compilers must accept. */
+/* The SQL string below exceeds the 4095 characters that standard C guarantees for a literal. GCC
+ * and Clang accept it, so the warning is turned off. */
 #pragma GCC diagnostic ignored "-Woverlength-strings"
 
 /* clang-format off */
-/* Hub: core/store/records/heard.h. */
+/* Migrates the database to format 56. It adds the tables in which the hub records, for each ticket,
+ * the facts that the resident was last told and the current facts (core/store/records/heard.h). */
 const char format_56_news[] =
     "CREATE TABLE holder_terms("
     "  ticket TEXT PRIMARY KEY,"
-    "  printed TEXT NOT NULL," /* the terms printed on the resident's slip */
+    "  printed TEXT NOT NULL," /* the facts printed on the resident's paper slip */
     "  known TEXT NOT NULL,"
     "  truth TEXT NOT NULL,"
-    "  before_text TEXT NOT NULL DEFAULT ''," /* `known` before the last text message */
+    /* the value of `known` before the last text message, restored if that is not delivered */
+    "  before_text TEXT NOT NULL DEFAULT '',"
     "  shown_at INTEGER NOT NULL DEFAULT 0,"
     "  changed_at INTEGER NOT NULL DEFAULT 0,"
     "  since INTEGER NOT NULL DEFAULT 0,"
@@ -57,9 +63,10 @@ const char format_56_news[] =
     "  ticket TEXT NOT NULL, ended_at INTEGER NOT NULL, terms TEXT NOT NULL,"
     "  PRIMARY KEY(ticket, ended_at)"
     ") STRICT, WITHOUT ROWID;"
-    /* Fill in the bookings that ended at most a week ago, as the old list of people to tell did. A
-     * holder is assumed to know the current terms, except for changes on that list. An untold
-     * change of the end is recorded by making the known length 60 seconds longer. */
+    /* Adds a row for each booking that ended at most a week ago or is still to come. The resident
+     * is assumed to know the current facts, except for changes that the table staff_item lists as
+     * still to be announced. An unannounced change of the end time is represented by making the
+     * known length 60 seconds longer than the true one. */
     "INSERT INTO holder_terms(ticket, printed, known, truth, shown_at, changed_at, texted_at,"
     " result, tried_at) SELECT y.ticket,"
     BOOKED("CASE WHEN y.promoted > 0 THEN 2 ELSE y.state END", "0", "y.printed_at",
@@ -102,9 +109,10 @@ const char format_56_news[] =
     " listed_until = CASE WHEN known <> truth THEN " FOR_GOOD
     " ELSE (SELECT max(b.ends_at) FROM booking b WHERE b.ticket = holder_terms.ticket) END"
     " WHERE changed_at <> 0;"
-    /* Fill in the requests. Unread replies stay unread, but do not put the resident on the list to
-     * call. Where a text about a cancelled visit is queued, the visit is recorded as known, so that
-     * the text is still sent. */
+    /* Adds a row for each request. Unread replies stay unread, but staff are not asked to phone the
+     * resident about them. If a text message about a cancelled visit is still queued, the old visit
+     * is stored as the one that the resident knows. The cancellation then still counts as news, and
+     * the message is sent. */
     "INSERT INTO holder_terms(ticket, printed, known, truth) SELECT x.ticket, '',"
     ASKED("coalesce(CAST(x.lost ->> 'number' AS INTEGER), x.visit_at)",
           "coalesce(CAST(x.lost ->> 'until' AS INTEGER), x.visit_until)",

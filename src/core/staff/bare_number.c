@@ -78,9 +78,11 @@ bool bare_number_is_holders_move(enum op_kind kind)
            kind == OP_CHECK_IN;
 }
 
-/* Returns whether to accept a move without proof from a kiosk of release 0.8, which sends none.
- * Such a kiosk moves a scanned slip's other dates by number. Offline, it also tells a visitor with
- * a short code that a cancellation or answer is noted, and the visitor relies on that. */
+/* Returns whether the hub accepts an action on a ticket from a kiosk of release 0.8, which sends
+ * the ticket's number without proof of ownership. Check-ins pass, and so do bookings with several
+ * dates, whose other dates that release names by number only. Cancelling, withdrawing and accepting
+ * pass if the slip's short code would allow them, because an offline kiosk has already told the
+ * visitor that the action is recorded. */
 static bool counts_from_release_0_8(const struct application *a)
 {
     struct slip_date dates[BOOKING_DATES_MAX];
@@ -96,7 +98,8 @@ static bool is_allowed(const struct application *a)
 {
     struct number_rights rights;
     struct number_claim claim = bare_number_read_claim(a->body.json);
-    /* A ticket that this node lacks is left to the hub. */
+    /* If the ticket is not in the local database, the action is not refused here. A kiosk does not
+     * store every ticket, and the hub checks the action again when it arrives. */
     return !bare_number_find_rights(a->store, a->body.ticket, a->body.helper, claim, &rights) ||
            rights.may_move || (claim.proof == NUMBER_WITH_CARD && a->kind == OP_CHECK_IN) ||
            (claim.proof == NUMBER_UNSTATED && (!is_hub(a->store) || counts_from_release_0_8(a)));

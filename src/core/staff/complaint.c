@@ -38,8 +38,9 @@ static bool is_option(const json_t *value, const char *option)
     return id != NULL && strcspn(id, ".") == strlen(option) && str_starts(id, option);
 }
 
-/* Returns whether the request may have chosen this option. An encrypted answer cannot be read here,
- * so it counts as given. */
+/* Returns whether any answer in the request's body chooses this option. If the form's question with
+ * that option is personal, its answer is encrypted and unreadable here, so true is returned to be
+ * safe. */
 static bool may_have_answer(const struct request_kind *form, const json_t *body, const char *option)
 {
     const struct field *question = find_question(form, option);
@@ -81,8 +82,9 @@ struct complaint {
     instant filed_at;
 };
 
-/* Returns whom the request complains about, with its station and time. The higher subject of the
- * original and the corrected answers counts, so that a correction cannot hide a complaint. */
+/* Returns whether the request complains about staff or the manager, with its station and filing
+ * time. Both the original and the corrected answers are read and the more restricted result is
+ * kept, so that editing a complaint cannot reveal it to the person it is about. */
 static struct complaint read_complaint(struct store *store, const char *ticket)
 {
     struct complaint found = {.subject = ABOUT_NO_STAFF};
@@ -111,9 +113,10 @@ bool complaint_is_about_staff(struct store *store, const char *ticket)
     return read_complaint(store, ticket).subject != ABOUT_NO_STAFF;
 }
 
-/* Queries the id and name of the managers of all stations who rank above this station's own. One
- * who has left since `promised_at` still counts, so that a complaint does not then fall to the
- * manager whom it is about. */
+/* Queries the id and name of the managers who may read a complaint about this station's own
+ * manager: the other managers who are responsible for all stations. A manager whose account ended
+ * after `promised_at` is still listed, because with an empty list the accused manager could read
+ * the complaint. */
 static struct query *list_others(struct store *store, const char *station, instant promised_at)
 {
     return db_query(

@@ -11,8 +11,9 @@
 #include "core/store/internal.h"
 #include "core/store/records/query.h"
 
-/* A staff copy of a slip is dated this long after the original. The gap is a minute because release
- * 0.8 may date a phone's original a few seconds after its ticket. */
+/* A ticket slip that staff reprint is dated STAFF_COPY_AFTER_S after the resident's original, and
+ * that date tells the two apart. The gap is a whole minute, because release 0.8 may date an
+ * original issued to a phone a few seconds after the ticket was created. */
 enum { STAFF_COPY_AFTER_S = MINUTE_S, COPIES = COPY_PLAIN + 1 };
 
 bool slip_issue_find(struct store *store, const char *ticket, struct slip_issue *out)
@@ -156,7 +157,8 @@ static void try_slip(const struct search *search, const char *number, enum slip_
     }
 }
 
-/* Tries the tickets of this enrolment whose numbers end in `plain`. */
+/* Finds the tickets whose numbers end in the digits `plain` and were issued by the kiosk or hub
+ * numbered `enrolment`. try_slip() then checks each against the short code being searched for. */
 static void try_numbers(const struct search *search, uint32_t enrolment, uint32_t plain,
                         enum slip_copy copy)
 {
@@ -193,8 +195,9 @@ void slip_code_each(struct store *store, struct slip_keys keys, const char *stat
         }
     }
     keys_wipe(&cipher, sizeof cipher);
-    /* A voided slip's codes also depend on the time of voiding, so each such slip is tried
-     * separately. */
+    /* The loop above cannot find a slip that staff have voided and reissued, because the time of
+     * voiding is an input to the encryption of its new codes. The codes of every reissued slip are
+     * therefore computed and compared one by one. */
     rows =
         db_query(store->db, "SELECT number FROM ticket WHERE voided_at <> 0 AND lead = number", "");
     while (query_next(rows)) {

@@ -1,5 +1,5 @@
-/* fetch: takes the copy of a lost hub's backup from its kiosks (features/backup_copies/handover.h).
- */
+/* yizhanctl fetch: after the hub's machine is lost, downloads the copy of its backup that the
+ * kiosks keep. features/backup_copies/handover.h describes the protocol. */
 #include <errno.h>
 #include <fcntl.h>
 #include <netinet/in.h>
@@ -18,7 +18,9 @@
 #include "features/backup_copies/handover.h"
 
 enum { RECOVERY, PORT, LEN };
-/* A kiosk tries its two addresses in turn, with up to 30 s between them. */
+/* How long to wait for a first and then for a second kiosk to connect, and the polling interval. A
+ * kiosk alternates between the hub's main and reserve addresses with pauses of up to 30 s, so
+ * SECOND_MS covers one attempt at each. */
 enum { FIRST_MS = 5 * MINUTE_S * 1000, SECOND_MS = 70 * 1000, STEP_MS = 200 };
 enum { USUAL_PORT = 8443, PORT_MAX = 65535, LINE_SIZE = 128, PIECE = 16 << 10 };
 
@@ -46,7 +48,7 @@ struct fetching {
     struct recovery recovery;
     char first[LINE_SIZE]; /* the id of the first kiosk that has sent a valid copy */
     int kiosks;
-    instant until; /* The best copy so far has all changes up to this time. */
+    instant until; /* The newest backup received so far has all changes up to this time. */
     bool has_warned;
 };
 
@@ -71,7 +73,9 @@ static int listen_on(int port)
     return fd;
 }
 
-/* Cuts the file after its last good segment, and returns when that was made; 0: there is none. */
+/* A received backup file is a series of encrypted segments. Truncates the file after the last
+ * segment that decrypts correctly, and returns the time at which that segment was made, or 0 if
+ * none is valid. */
 static instant keep_good_segments(const struct fetching *f, int fd)
 {
     struct sealed sealed = {0};
@@ -124,8 +128,9 @@ static int receive(struct fetching *f, int peer, const char *kiosk)
     return EXIT_SUCCESS;
 }
 
-/* Serves one connection: if a kiosk offers a copy for this recovery code, receives the copy. The
- * kiosks' ordinary requests to the hub arrive here too, and are ignored. */
+/* Serves one connection: if a kiosk offers a backup that the given recovery code opens, downloads
+ * it. This program listens on the hub's port, so the kiosks' ordinary requests to the hub arrive
+ * here too, and are ignored. */
 static int serve(struct fetching *f, int peer)
 {
     char line[LINE_SIZE] = "", kiosk[LINE_SIZE], its[LINE_SIZE], lock[RECOVERY_NAME_SIZE];

@@ -1,4 +1,5 @@
-/* restore: replays what the hub did after the copy was made, and says what is lost all the same. */
+/* The part of yizhanctl restore that replays the changes which the hub made after the backup, and
+ * reports the changes that could not be recovered. */
 #include <fnmatch.h>
 #include <glob.h>
 #include <inttypes.h>
@@ -17,13 +18,19 @@
 #include "ctl/backups/restoring.h"
 #include "features/backup_copies/copy.h"
 
-/* The facts about the time after the copy. */
+/* Records how much of the hub's activity after the backup can be recovered during a restore. */
 struct later {
-    instant whole_until;  /* Nothing that the hub did before then is missing. */
-    bool has_all_of_live; /* The replaced database continued the copy, and nothing else went on. */
-    bool has_journal;     /* This machine's journal continued the copy. */
-    bool has_parts;       /* Files of the journal's off-site copy were beside it. */
-    bool undoes_restore;  /* The copy has all that the last restore counted as lost. */
+    /* The restored database has every change that the hub made up to this time. */
+    instant whole_until;
+    /* The database being replaced has every change made after the backup, so lost changes can be
+     * counted by comparing with it. */
+    bool has_all_of_live;
+    /* The journal (the log of changes) on this machine continues from the backup without a gap. */
+    bool has_journal;
+    /* Files of the journal's off-site copy were found next to the backup file. */
+    bool has_parts;
+    /* The backup contains every change that the previous restore reported as lost. */
+    bool undoes_restore;
 };
 
 /* ---- replaying ---- */
@@ -80,8 +87,9 @@ static void remove_joined(const char *path)
     }
 }
 
-/* Returns the plain files: first of the parts in the copy itself, and then of those beside it. A
- * part that does not open keeps its place as "", which is unusable. */
+/* Returns the paths of the decrypted journal files to replay: first those embedded in the backup,
+ * then those found next to it (`beside`). A file that cannot be decrypted gets the path "", so that
+ * journal_join_parts() counts it as unusable. */
 static char **open_parts(struct restoring *r, const glob_t *beside, struct arena *arena, size_t *n)
 {
     char path[PATH_MAX];
@@ -131,7 +139,9 @@ static int replay_parts(struct restoring *r, struct store *store, const glob_t *
     return exit_status;
 }
 
-/* The source that continues the copy comes first, so that ops are replayed in their order. */
+/* Replays the changes made after the backup, from the local journal and from the journal's off-site
+ * files. The local journal goes first if it continues directly from the backup, and otherwise last,
+ * so that the changes are applied in their original order. */
 static int replay_all(struct restoring *r, struct store *store, struct later *later)
 {
     glob_t parts = {0};
@@ -161,14 +171,15 @@ static int replay_all(struct restoring *r, struct store *store, struct later *la
     return exit_status;
 }
 
-/* ---- what is lost ---- */
+/* ---- reporting the changes that are lost ---- */
 
 struct counting {
     struct restore_loss loss;
     struct buf lines;
 };
 
-/* No person enters ops of these kinds, and the hub makes them again when they are due. */
+/* Returns whether the hub creates logged operations of this kind by itself. They are not reported
+ * as lost after a restore, because the hub creates them again when they are due. */
 static bool is_automatic(int kind)
 {
     return kind == OP_GRANT || kind == OP_MISS || kind == OP_LAPSE || kind == OP_POSTING_LAPSE ||
@@ -227,7 +238,9 @@ static void put_unknown(struct buf *out, const struct restore_loss *loss, bool h
     }
 }
 
-/* An earlier restore's loss is still a loss, unless this copy or its parts reach into its hours. */
+/* Reports the period in which a previous restore lost changes, and merges it into `loss`, so that
+ * staff are still warned of it. If the data restored this time is complete up to a moment within
+ * that period (`whole_until`), only the remainder of the period counts. */
 static void keep_earlier(struct restoring *r, instant whole_until, struct restore_loss *loss)
 {
     struct restore_loss earlier = r->earlier_loss;
@@ -246,7 +259,8 @@ static void keep_earlier(struct restoring *r, instant whole_until, struct restor
     }
     loss->from = earlier.from < loss->from ? earlier.from : loss->from;
     loss->to = later_of(loss->to, earlier.to);
-    loss->is_counted = false; /* The same entries may have been counted twice. */
+    /* The two periods may overlap, so adding their counts could count an entry twice. */
+    loss->is_counted = false;
     loss->bookings = loss->requests = loss->others = 0;
 }
 
@@ -258,8 +272,9 @@ static bool is_named_after_hour(const char *name, instant at)
     return strcmp(name, last) > 0;
 }
 
-/* The nightly backups' names sort by their age, unless a clock was ahead. A second backup on a day
- * is easily overlooked. */
+/* Warns if the folder has a newer nightly backup than the one being restored, since a second backup
+ * of the same day is easily overlooked. File names contain the date, so they are compared as text.
+ * A name dated in the future points to a wrong clock, and gets a separate warning. */
 static void name_newer_backup(struct restoring *r, instant now)
 {
     static const char nightly[] = "hub-[0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]*.db";
@@ -294,7 +309,9 @@ static void name_newer_backup(struct restoring *r, instant now)
     globfree(&backups);
 }
 
-/* An account may have been ended in the hours that are lost. */
+/* Marks staff accounts as unconfirmed, which bars them from reading records, and lists them for the
+ * operator. An account may have been closed during the hours that the restore lost, and the restore
+ * would otherwise give that person access again. */
 static enum status doubt_accounts(struct restoring *r, struct store *store)
 {
     struct arena arena = {0};
@@ -353,8 +370,10 @@ static enum status note_loss(struct restoring *r, struct store *store, const cha
 
 /* ---- the records of backups ---- */
 
-/* A backup holds the records of the one before it, which must not pass for the newest. The first
- * off-site backup has no record of a place, but its parts show that one is in use. */
+/* Records that the restored hub has no current off-site backup, and stops the upload of journal
+ * files until the next one. The restored database still describes the backup before this one, which
+ * must not be shown as current. The very first off-site backup has no such record, so journal files
+ * next to it (`has_parts`) are taken as proof that off-site backups are in use. */
 static enum status end_copying(struct restoring *r, struct store *store, bool has_parts,
                                instant now)
 {
@@ -375,15 +394,17 @@ static enum status end_copying(struct restoring *r, struct store *store, bool ha
     return status;
 }
 
-/* Only the journal on this machine knows when the last backup was made. */
+/* Clears the stored time of the last backup, unless the local journal was replayed. A backup file
+ * holds only the time of the backup before it; the true time can come only from that journal. */
 static enum status forget_last_backup(const struct restoring *r, struct store *store)
 {
     bool has_journal = !r->is_old && !r->is_stranger && access(r->journal, F_OK) == 0;
     return has_journal || gauges_backed_up_at(store) == 0 ? OK : gauges_note_backup(store, 0);
 }
 
-/* The copy for kiosks continues another history, so they keep theirs until the next backup. A code
- * that has opened this backup need not be typed back again. */
+/* Clears the record of the backup copy that the hub sends to kiosks, because that copy no longer
+ * matches the restored database; kiosks keep their files until the next backup. If a recovery code
+ * opened this backup, also records that the code was typed, so staff are not asked to verify it. */
 static enum status end_kiosks_copy(const struct restoring *r, struct store *store)
 {
     enum status status = backup_copy_write(store, &(struct backup_copy){0});
@@ -396,7 +417,9 @@ int restoring_replay_later(struct restoring *r, struct store *store, const char 
 {
     struct later later = {.whole_until = journal_last_at(store),
                           .has_all_of_live = live != NULL && journal_continues(store, live)};
-    /* Such a copy and the replaced database together have everything. */
+    /* Detects a backup that was made after the changes which the previous restore lost, but before
+     * that restore. It has those changes, and the database being replaced has all later ones, so
+     * the loss can be counted exactly. */
     later.undoes_restore = live != NULL && !later.has_all_of_live && r->earlier_loss.is_counted &&
                            later.whole_until >= r->earlier_loss.to &&
                            later.whole_until <= r->earlier_loss.restored_at;

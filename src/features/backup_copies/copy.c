@@ -75,8 +75,8 @@ static enum status append(struct store *reader, const struct hub_keys *keys, int
         !location_is_url(store_path(reader))) {
         return ERR_FULL;
     }
-    /* Cut off any bytes beyond the recorded size. They belong to an addition that no kiosk has
-     * received. */
+    /* Truncates the backup file to the size recorded in the database before appending. Extra bytes
+     * are left over from an append that was never recorded, so no kiosk has received them. */
     enum status status =
         ftruncate(fd, copy->size) == 0
             ? journal_part_seal(reader, keys, &copy->mark, to, scratch, fd, &copy->size)
@@ -114,7 +114,8 @@ bool backup_copy_extend(struct store *reader, const struct hub_keys *keys, insta
     return status == OK;
 }
 
-/* Stores the record of the extended copy, unless a new backup has replaced that copy meanwhile. */
+/* Stores the new size and end position of the kiosks' backup copy after backup_copy_extend() has
+ * appended to it. Does nothing if a new backup has replaced that copy in the meantime. */
 void backup_copy_update(struct store *store, const struct backup_extension *extension)
 {
     struct backup_copy present;

@@ -26,7 +26,7 @@ enum { HELD, NEXT, FILES };
 
 struct held_file {
     char path[PATH_MAX];
-    struct backup_head head; /* Its id is "" if there is no such file. */
+    struct backup_head head; /* `head.id` is "" if the file is missing or unreadable. */
     int64_t size;
 };
 
@@ -76,9 +76,9 @@ static void delete_file(struct held_file *file, const char *reason)
     read_file(file);
 }
 
-/* Returns whether the copy is past `kept_until`. The kiosk's clock and the hub's must both say so,
- * so that one wrong clock cannot delete the copy. A kiosk clock that is obviously unset is
- * ignored. */
+/* Returns whether the kiosk's copy of the hub's backup is past `kept_until`. The kiosk's clock and
+ * the hub's (the kiosk's plus the known offset) must agree, so that one wrong clock cannot delete
+ * the backup. If the kiosk's clock is obviously unset, the hub's time alone decides. */
 static bool has_expired(const struct backup_holder *holder, struct store *store, instant kept_until)
 {
     int64_t offset_s = 0;
@@ -110,8 +110,9 @@ static struct held_file *find_growing(struct backup_holder *holder)
     return &holder->files[holder->files[NEXT].size > 0 ? NEXT : HELD];
 }
 
-/* Appends the id and size of the held copy, and the free space, to the kiosk's report. Space for a
- * software update is deducted, so that an update does not force the copy to be deleted. */
+/* Appends the id and size of this kiosk's copy of the hub's backup, and the disk space available
+ * for it, to the kiosk's report to the hub. Space for a software update is held back, because the
+ * copy is deleted when the disk gets nearly full. */
 void backup_holder_put_report(struct backup_holder *holder, struct buf *out)
 {
     const struct held_file *file = find_growing(holder);
@@ -122,8 +123,9 @@ void backup_holder_put_report(struct backup_holder *holder, struct buf *out)
     }
 }
 
-/* Writes one piece of the backup, and returns whether that worked. Each piece is synced at once,
- * because the kiosk cannot check the encrypted file for gaps. */
+/* Writes one piece of the hub's backup to the kiosk's file, and returns whether that worked. Each
+ * piece is flushed to disk at once, because the kiosk cannot decrypt the file and so could not
+ * detect a hole left by a power cut. */
 static bool write_piece(struct held_file *file, const json_t *offer)
 {
     const char *hex = row_text(offer, "bytes");

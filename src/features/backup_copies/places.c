@@ -19,8 +19,9 @@ enum { PART_BYTES = 64 << 10, NOTED_EVERY_S = 10 * MINUTE_S, PLACE_KEPT_S = DAY_
 
 static const char *const meta_keys[BACKUP_PLACES] = {META_BACKUP_PLACES};
 
-/* Reads the record of one place that holds a backup copy. Returns whether that copy is recent and
- * sealed to `lock`. A retired kiosk's record is read as empty. */
+/* Reads the hub's record of one off-hub copy of its backup: on a kiosk, or downloaded by a manager.
+ * Returns whether that copy is recent and opens with the recovery code whose id is `lock`. The
+ * record of a retired kiosk is read as empty. */
 bool backup_place_read(struct store *store, enum backup_place_slot slot, const char *lock,
                        instant now, struct backup_place *out)
 {
@@ -60,15 +61,17 @@ enum status backup_place_note_download(struct store *store, const struct backup_
     return write_place(store, PLACE_DOWNLOAD, &place);
 }
 
-/* What the hub knows of one kiosk's report. */
+/* The hub's view of one kiosk's copy of the backup, combined from the kiosk's report and the hub's
+ * records. Up to two kiosks keep a copy, each recorded in its own slot. */
 struct holding {
     struct backup_copy copy;
     struct backup_place place;
-    /* the kiosk's own slot or a free one; PLACE_DOWNLOAD if there is neither */
+    /* The slot that records this kiosk's copy, or else a free slot. PLACE_DOWNLOAD means that other
+     * kiosks occupy both slots. */
     enum backup_place_slot slot;
     bool is_holder, can_hold;
     int others_recent;
-    int64_t has; /* how many bytes of the current copy the kiosk has */
+    int64_t has; /* how many bytes of the hub's current backup file the kiosk has received */
 };
 
 static bool read_holding(struct store *store, const char *kiosk, const json_t *report, instant now,

@@ -1,5 +1,5 @@
-/* Gives out a session's places: first to the parties that wait, in their order, and then to the
- * party that asks. */
+/* Allocates the free places of a bookable session: first to the parties on the waiting list, in
+ * their order, and then to the party that is booking. */
 #include "base/str.h"
 #include "core/domain/booking_sql.h"
 #include "features/booking/absence_hold.h"
@@ -8,8 +8,8 @@
 #include "features/booking/free_turns.h"
 #include "features/booking/places.h"
 
-/* The waiting parties that get places. If more fit than one verdict can hold, a further op promotes
- * the rest. */
+/* The parties that move from a session's waiting list to a confirmed place. One operation's result
+ * can name at most VERDICT_PROMOTED_MAX of them; a later operation promotes any others. */
 struct served {
     struct served_party {
         char ticket[TICKET_SIZE];
@@ -27,8 +27,8 @@ instant line_find_now(const struct application *a, bool is_there)
                : a->judged_at;
 }
 
-/* Reads the session's free places and time slots for a party that is not present. The places of the
- * ticket `leaving` count as free. */
+/* Reads how many places and which time slots of the session can be given to parties on the waiting
+ * list. The places of the ticket `leaving`, which is being given up, count as free. */
 static void gather_free(struct store *store, const char *session, const char *leaving, instant now,
                         struct booking_facts *facts, struct turns *turns)
 {
@@ -49,8 +49,9 @@ static void gather_free(struct store *store, const char *session, const char *le
     }
 }
 
-/* Lists the waiting parties that fit into the free places, in their order. `asking` is the op's own
- * ticket, which is skipped; with `is_leaving`, its places count as free. */
+/* Lists the parties on the session's waiting list that fit into the free places, in booking order.
+ * `asking` is the ticket that the current operation is about, and is never listed. If `is_leaving`
+ * is set, that ticket's places count as free. */
 static void serve(struct store *store, const char *session, const char *asking, bool is_leaving,
                   instant now, struct served *out)
 {
@@ -107,9 +108,9 @@ void promote_waiting(struct application *a, const char *session)
     }
 }
 
-/* Updates `facts` and `turns` to the places left for this op once the waiting parties are served.
- * Places may have come free just before the op, while the op that promotes those parties is still
- * to follow. */
+/* On the hub, sets `facts` and the time slots in `turns` to the places that remain for a new
+ * booking after the waiting list has had its share. Places may have become free a moment ago,
+ * before the waiting parties were promoted, and the new booking must not jump that queue. */
 void line_gather(struct application *a, const char *session, struct booking_facts *facts,
                  struct turns *turns)
 {

@@ -22,7 +22,7 @@ bool void_slip_is_allowed(struct store *store, const struct member *member, cons
            (!matter.is_confidential || member_may(member->role, to_open, &matter));
 }
 
-/* ---- the op ---- */
+/* ---- the operation that voids a slip ---- */
 
 static void decide(struct application *a)
 {
@@ -40,8 +40,9 @@ static void decide(struct application *a)
                  void_slip_is_allowed(a->store, &signer, a->body.ticket))) {
         verdict_set_by_hub(a, REASON_NO_RIGHT);
     } else {
-        /* Release 0.8 dates a reprint by the clock, so the voiding is dated after both the present
-         * and the staff copy. */
+        /* Every copy of the slip that is dated before `until` becomes void. `until` must therefore
+         * be later than the date on a staff reprint, and also later than the present, because
+         * release 0.8 dates a reprint with the time of printing. */
         instant latest = slip_issue_date(&issue, COPY_STAFF);
         verdict_set_by_hub(a, REASON_NONE);
         a->verdict.until = (latest > a->judged_at ? latest : a->judged_at) + 1;
@@ -61,7 +62,9 @@ static void apply(struct application *a)
     while (query_next(dates)) {
         feed_mark_ticket(a->store, query_text(dates, 0));
     }
-    /* Only staff see this event, and a booking has none (core/staff/access.c). */
+    /* A request also gets a new door password, if it had one, and a "reprint" event in the history
+     * that staff see. A booking gets no event, because its last event decides whether it counts as
+     * called off. */
     if (db_int(db, 0, "SELECT 1 FROM request WHERE ticket = ?1", "s", a->body.ticket) != 0) {
         db_run(db, "UPDATE request SET door_word = ?2 WHERE ticket = ?1 AND door_word <> ''", "ss",
                a->body.ticket, row_text(a->body.json, "word"));
@@ -69,8 +72,9 @@ static void apply(struct application *a)
     }
 }
 
-/* On a kiosk, marks the slip as voided as soon as the hub's verdict arrives. The kiosk prints the
- * new slip at once, perhaps before the ticket's updated row has come. */
+/* On a kiosk, marks the slip as voided as soon as the hub confirms the operation. The kiosk prints
+ * the replacement slip at once and needs `voided_at` for its codes, but the hub's updated ticket
+ * record may arrive only later. */
 static void follow_verdict(struct store *store, int64_t op, const struct verdict *verdict)
 {
     db_run(store->db,
@@ -82,11 +86,11 @@ static void follow_verdict(struct store *store, int64_t op, const struct verdict
 static const struct op_row ops[] = {{OP_VOID_SLIP, BY_STAFF, "ticket by", decide, apply}, {0}};
 const struct mechanism mechanism_void_slip = {.ops = ops, .follow = follow_verdict};
 
-/* ---- the page ---- */
+/* ---- the staff page for voiding a slip ---- */
 
-/* Adds a new door password to the op's body. The page is built again when its form is sent, and
- * must then have the same new door password. The password is therefore derived from the hub's
- * secret key, and not drawn at random. */
+/* Adds to `body` a new door password, which a home visitor says to prove their identity to the
+ * resident. The page is built again when its form is submitted and must then yield the same
+ * password, so the password is derived from the hub's secret key instead of chosen at random. */
 static bool add_door_word(const struct ledger_call *call, const struct slip_issue *issue,
                           json_t *body)
 {
@@ -95,7 +99,8 @@ static bool add_door_word(const struct ledger_call *call, const struct slip_issu
     if (!code_cipher_make(call->keys->sign_secret, call->keys->sign_public, &cipher)) {
         return false;
     }
-    /* The tweak is negative, so that it differs from that of every short code. */
+    /* The same cipher makes the short codes printed on slips, always with a tweak of 0 or more. A
+     * negative tweak keeps the password unrelated to those codes. */
     int64_t tweak = -slip_issue_date(issue, COPY_STAFF);
     door_word_make(code_cipher_encrypt(&cipher, tweak, number_short(issue->number)), word,
                    sizeof word);

@@ -1,4 +1,5 @@
-/* Sorts a station's errands into the topics that kiosk and phone list. */
+/* Groups a station's errands (guides to official procedures) into the topics that the kiosk and the
+ * phone page list. */
 #include <string.h>
 
 #include "base/hash.h"
@@ -7,23 +8,26 @@
 #include "core/content/catalogue/errands.h"
 #include "core/i18n/text.h"
 
-/* Errands resemble each other only by a word of at least three Chinese characters. */
+/* Two errand names count as similar only if they share a word of at least LEAST_BYTES, which is
+ * three Chinese characters in UTF-8. CHAINS is the number of hash buckets for looking names up. */
 enum { LEAST_BYTES = 9, CHAINS = 1024 };
 
-/* An errand with its own topic and, in `also`, an optional second one. Offices group errands by
- * department, where residents do not look, so an imported errand is also listed in the topic of the
- * built-in errand that it replaces or resembles. */
+/* An errand (a guide to an official procedure) with its own topic and, in `also`, an optional
+ * second topic. Imported errands are grouped by government department, where residents would not
+ * look, so each is also listed in the topic of the built-in errand that it replaces or
+ * resembles. */
 struct placed_errand {
     const struct page *page;
     struct errand_topic *own, *also;
-    struct placed_errand *next; /* in its chain of confirmed errands */
+    struct placed_errand *next; /* the next errand in the same hash bucket */
 };
 
 struct grouping {
     struct errand_topic *topics, rest;
     size_t topics_len;
-    struct placed_errand *places;     /* one for each page of the catalogue */
-    struct placed_errand **confirmed; /* chains, by the hash of a name's beginning */
+    struct placed_errand *places; /* one for each page of the catalogue */
+    /* Hash buckets of the errands that staff have confirmed, keyed by the start of the name. */
+    struct placed_errand **confirmed;
     bool has_confirmed;
 };
 
@@ -56,7 +60,8 @@ static const char *get_name(const struct placed_errand *place)
     return text_in(place->page->name, LANG_ZH);
 }
 
-/* Returns the chain for the names that begin like this text, which has at least LEAST_BYTES. */
+/* Returns the hash bucket of the staff-confirmed errands whose names begin with the same
+ * LEAST_BYTES bytes as `text`. The text must be at least that long. */
 static struct placed_errand **find_chain(struct grouping *grouping, const char *text)
 {
     return &grouping->confirmed[hash_words(HASH_BEGIN, text, LEAST_BYTES) % CHAINS];
@@ -71,7 +76,8 @@ static size_t measure_chinese(const char *text, size_t most)
     return len;
 }
 
-/* Lists in the topic each confirmed errand whose name begins with one of the Chinese words. */
+/* Looks at each run of Chinese characters in `words`. Every staff-confirmed errand whose name
+ * begins with that run gets `topic` as its second topic, unless it already has one. */
 static void list_similar(struct grouping *grouping, const char *words, struct errand_topic *topic)
 {
     const char *end = words + strlen(words);
@@ -107,8 +113,8 @@ static void place_errands(struct grouping *grouping, const struct catalogue *cat
             grouping->has_confirmed = true;
         }
     }
-    /* Second topics are assigned by replacement first, because that is more reliable than a similar
-     * name. */
+    /* An errand keeps the first extra topic that it is given. The first pass gives it the topic of
+     * an errand that it replaces, which is more reliable than the second pass's match by name. */
     for (int by_name = 0; by_name <= 1; by_name++) {
         for (size_t i = 0; i < catalogue->pages_len; i++) {
             struct errand_topic *topic = grouping->places[i].own;
@@ -133,8 +139,8 @@ static void add_errand(struct errand_topic *topic, const struct page *page)
     }
 }
 
-/* Fills each topic's array of errands, with the confirmed ones first. A topic gets no array, and so
- * is left out, if all its errands are also listed elsewhere. */
+/* Fills each topic's array of errands, putting those that staff have confirmed first. A topic whose
+ * errands all appear in a second topic too gets no array, and errands_group() omits it. */
 static void fill_topics(struct grouping *grouping, size_t len, struct arena *arena)
 {
     const struct placed_errand *places = grouping->places;

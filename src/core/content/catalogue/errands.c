@@ -42,7 +42,9 @@ const char *errands_shorten_name(const char *name, struct arena *arena)
     return len >= end + LEAST_BYTES && end > 0 ? arena_strndup(arena, name, len - end) : name;
 }
 
-/* Returns the first entry "FROM=TO" of the list of spellings whose FROM the text begins with. */
+/* Searches `list`, which has the form "|FROM=TO|FROM=TO", for the first entry whose FROM is a
+ * prefix of `text`. Returns that entry or NULL. `first_len` is the size of the text's first
+ * character in bytes. */
 static const char *find_spelling(const char *list, const char *text, size_t first_len)
 {
     char first[8] = "|";
@@ -75,7 +77,8 @@ const char *errands_identify(const char *name, struct arena *arena)
  * just allocated the pages. */
 static void replace(const struct page *old, const struct page *by, struct arena *arena)
 {
-    /* Errands that replace each other in a circle would all be hidden. */
+    /* A replaced errand page is hidden. The link is skipped if `by` is itself replaced by `old`,
+     * because such a cycle would hide both pages. */
     if (old != NULL && old->is_errand && errands_resolve(by, old->station) != old &&
         errands_resolve(by, by->station) != old) {
         struct page_replacement *link = arena_alloc(arena, sizeof *link);
@@ -177,7 +180,7 @@ const struct page **errands_list(const struct catalogue *catalogue, const char *
     return all;
 }
 
-/* ---- words ---- */
+/* ---- describing an errand to a visitor ---- */
 
 struct errand_words errands_describe(const struct page *errand, const struct station *station,
                                      enum lang lang, struct arena *arena)

@@ -11,8 +11,8 @@ struct id_entry {
     size_t at;
 };
 
-/* Identifies a list of objects. An index stores this to detect that a copied catalogue has another
- * list, to which the index does not apply. */
+/* Describes the array of catalogue objects from which an id index was built. A copied catalogue may
+ * point to a different array, so the address and length are compared before the index is used. */
 struct listed_objects {
     const void *first;
     size_t len, size, id_offset;

@@ -13,8 +13,8 @@
 
 enum { WEEK_DAYS = 7 };
 
-/* The order of the notices. Closures have a rank for each day on which they may begin, and
- * important notices for each on which they may end. */
+/* The ranks by which notices are sorted for display, lowest first. Closures take a range of ranks,
+ * one for each day until they begin. Important notices take one for each day until they expire. */
 enum {
     RANK_CLOSED,
     RANK_IMPORTANT = RANK_CLOSED + WEEK_DAYS + 1,
@@ -79,7 +79,8 @@ struct home_notices notices_choose_for_home(const struct catalogue *catalogue, c
             first[home.n] = notice;
         }
     }
-    /* A closure must neither hide another notice nor be hidden by one. */
+    /* If the first of several notices announces a closure, it is pinned and the second notice is
+     * required too, so that a small screen drops neither of them. */
     bool closure_leads = important == NULL && home.n > 1 && first[0]->closure != NULL;
     home.lead = important != NULL ? important : first[0];
     home.second = home.lead == first[0] ? first[1] : first[0];
@@ -89,12 +90,13 @@ struct home_notices notices_choose_for_home(const struct catalogue *catalogue, c
     return home;
 }
 
-/* ---- words such as 明天 ---- */
+/* ---- replacing relative words such as 明天 (tomorrow) with dates ---- */
 
-/* Returns the entry of notice_dates.words that the text begins with, or NULL. Bars divide the
- * entries. WORD=N means N days later, and the rest of the entry follows the date, with the next
- * day's date for a final plus sign. WORD=wN means N weeks later, if a weekday follows the word. A
- * word without a number is passed over, so that 以后天天 has no 后天. */
+/* Returns the entry for the relative date word, such as "tomorrow", that `text` begins with, or
+ * NULL. The entries of the list are separated by "|" and have these forms:
+ *   WORD=N   N days from today. Text after N follows the date; a final "+" adds the next date.
+ *   WORD=wN  N weeks from this week, if a weekday follows the word.
+ *   WORD     No date. It keeps a phrase such as 以后天天 from being read as containing 后天. */
 static const char *find_day_word(const char *text, enum lang lang)
 {
     for (const char *entry = text_get(lang, MSG_NOTICE_DATES_WORDS); *entry != '\0';) {
@@ -107,7 +109,8 @@ static const char *find_day_word(const char *text, enum lang lang)
     return NULL;
 }
 
-/* Returns the weekday that the text begins with, as the 三 of 下周三, and its length. Else -1. */
+/* Returns the weekday (0 is Monday) whose Chinese name begins `text`, such as 三 for Wednesday, and
+ * sets `*len` to the name's length. Returns -1 if the text begins with no weekday. */
 static int read_weekday(const char *text, size_t *len)
 {
     const char *names = text_get(LANG_ZH, MSG_NOTICE_DATES_WEEKDAY_NAMES);
@@ -120,7 +123,8 @@ static int read_weekday(const char *text, size_t *len)
     return -1;
 }
 
-/* Returns the date for the words that the text begins with, or NULL. *len is their length. */
+/* If `text` begins with a relative date such as "tomorrow", returns the calendar date as text, and
+ * otherwise NULL. Sets `*len` to the number of bytes that the caller should skip. */
 static const char *say_date(const char *text, day_number today, enum lang lang, size_t *len,
                             struct arena *arena)
 {
@@ -177,7 +181,8 @@ static const char *drop_spaces(const char *text, struct arena *arena)
     return kept;
 }
 
-/* Ways to write one day, and the words that give them another meaning. Bars divide each list. */
+/* Three lists with entries separated by "|". `all` holds the ways to write one date. A match is not
+ * that date if it follows a word of `not_after` or precedes a word of `not_before`. */
 struct spellings {
     const char *all, *not_after, *not_before;
 };
@@ -196,7 +201,9 @@ static bool starts_with_entry(const char *text, const char *list)
     return *list != '\0';
 }
 
-/* Turns 一月十五日 into 1月15日. A small number without a month stays, as in 一日游. */
+/* Rewrites the Chinese numerals in dates as digits: 一月十五日 (15 January) becomes 1月15日. A day
+ * below 10 with no month before it is left alone, because it may be no date, as in 一日游 (day
+ * trip). */
 static const char *write_digits(const char *text, struct arena *arena)
 {
     const char *month = text_get(LANG_ZH, MSG_NOTICE_DATES_MONTH_MARK);
@@ -216,8 +223,9 @@ static const char *write_digits(const char *text, struct arena *arena)
     return arena_printf(arena, "%s%s", done, rest);
 }
 
-/* Returns whether the match at `at` is a whole date, and not part of another expression. 5日 is not
- * found in 15日, 15日 not in 2月15日, 周五 not in 每周五, and 15号 not in 15号楼. */
+/* Returns whether the match at `at` is a whole date, and not part of a longer expression. For
+ * example, 5日 (the 5th) must not match in 15日, nor 周五 (Friday) in 每周五 (every Friday), nor
+ * 15号 (the 15th) in 15号楼 (building 15). */
 static bool stands_alone(const char *text, const char *at, size_t len, struct spellings spellings)
 {
     bool is_part = (at > text && ascii_is_digit(at[-1]) && ascii_is_digit(at[0])) ||
@@ -245,8 +253,8 @@ static bool has_spelling(const char *text, struct spellings spellings, struct ar
     return false;
 }
 
-/* Returns whether the text names `day` by its weekday or without its month. Such words count only
- * for days in the near future. */
+/* Returns whether the text refers to `day` without a full date, as in "Friday" or "the 15th". Such
+ * words are ambiguous, so each form is matched only if `day` is close enough to `today`. */
 static bool names_near_day(const char *text, day_number day, day_number today, struct arena *arena)
 {
     enum { WITHOUT_MONTH_DAYS = 20 };
@@ -254,7 +262,8 @@ static bool names_near_day(const char *text, day_number day, day_number today, s
     const char *number = text_number(arena, date_of_day(day).day);
     const char *weekday = text_weekday(LANG_ZH, instant_of_day(day, 0));
     size_t bytes = 0;
-    /* Measures the prefix 周, which is skipped below. */
+    /* A Chinese weekday name begins with 周 (week). Its size in bytes is measured here, so that the
+     * table below can pass on the rest of the name alone. */
     (void)utf8_next(weekday, strlen(weekday), &bytes);
     struct date now = date_of_day(today), then = date_of_day(day);
     int months = (then.year - now.year) * 12 + then.month - now.month;

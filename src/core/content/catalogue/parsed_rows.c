@@ -10,16 +10,18 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue_read.h"
 
-/* A catalogue may still use a replaced page, so no page is ever freed. Once rows of this many bytes
- * have been read, each catalogue reads further pages for itself. */
+/* Limits the memory of the cache of parsed pages. A cached page is not freed when its content
+ * changes, because an older catalogue may still point to it. After this many bytes, further pages
+ * are not cached. */
 enum { PAGE_BYTES_MOST = 16 << 20 };
 
 struct parsed_rows {
     pthread_mutex_t mutex;
-    json_t *kinds; /* {KIND: {ID: [text, object]}} */
+    /* The cache of parsed JSON, as {KIND: {ID: [source text, parsed object]}}. */
+    json_t *kinds;
     size_t len;
-    GHashTable *pages;  /* from an object in `kinds` to its struct kept_page */
-    struct arena arena; /* of the pages */
+    GHashTable *pages;  /* maps a parsed object in `kinds` to its struct kept_page */
+    struct arena arena; /* holds the memory of the cached pages */
     size_t page_bytes_left;
 };
 
@@ -70,7 +72,8 @@ static json_t *find_kept(struct parsed_rows *parsed, const struct content_row *r
     return object;
 }
 
-/* A faulty page is not kept, so every catalogue finds the fault. The caller holds the mutex. */
+/* If the content row is a page, parses it and caches the result. An invalid page is not cached, so
+ * that each later load parses it again and reports the error. The caller holds the mutex. */
 static void keep_page(struct parsed_rows *parsed, const struct content_row *row, json_t *object)
 {
     size_t bytes = strlen(row->json) + sizeof(struct kept_page);

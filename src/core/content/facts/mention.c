@@ -12,8 +12,9 @@
 
 enum { SIGN_BYTES_MAX = 4 };
 
-/* Returns the character at `*at`, as ASCII has it if it can, and steps over it. Returns 0 at the
- * text's end. */
+/* Returns the UTF-8 character at `*at` and advances past it, or returns 0 at the end of the text. A
+ * look-alike of an ASCII character, such as a full-width digit, is returned as that ASCII
+ * character. */
 static uint32_t take_sign(const char **at)
 {
     size_t len = strnlen(*at, SIGN_BYTES_MAX), bytes = 0;
@@ -33,7 +34,8 @@ static bool is_within_sign(const char *at)
     return ((unsigned char)*at & 0xC0U) == 0x80U;
 }
 
-/* Whether a mention that began or ended here would split a character or a number. */
+/* Returns whether `at` lies inside a UTF-8 character or between two digits. A match must not begin
+ * or end at such a position. */
 static bool splits(const char *text, const char *at)
 {
     if (at == text || !is_digit(at)) {
@@ -45,7 +47,8 @@ static bool splits(const char *text, const char *at)
     return is_digit(at);
 }
 
-/* Passes over spaces, dashes and words such as 至, which everybody writes differently. */
+/* Skips leading spaces, dashes and joining words such as 至 (to). Authors write these separators in
+ * many ways, so they are ignored when phone numbers, addresses and times are matched. */
 static const char *skip_joining(const char *text)
 {
     for (enum lang lang = LANG_COUNT; lang-- > 0;) {
@@ -86,7 +89,8 @@ size_t mention_read_words(const char *text, const char *at, const char *words)
     return 0;
 }
 
-/* Whether the character from `at` to `end` can mark a time: a colon, 点 or the m of pm. */
+/* Returns whether the character `sign`, whose bytes run from `at` to `end`, suggests a time of day:
+ * a colon, the "m" of "am" or "pm", or a Chinese word for the hour such as 点 (o'clock). */
 static bool marks_clock(const char *at, const char *end, uint32_t sign)
 {
     char word[SIGN_BYTES_MAX + 1] = "";
@@ -95,7 +99,8 @@ static bool marks_clock(const char *at, const char *end, uint32_t sign)
            (utf8_is_chinese(sign) && strstr(text_get(LANG_ZH, MSG_TYPED_HOUR), word) != NULL);
 }
 
-/* Reads the longest time that begins here. An hour before dawn is taken to be in the afternoon. */
+/* Parses the longest time of day that begins at `at` into `*out`, as seconds after midnight, and
+ * returns its length or 0. An ambiguous early time such as 2:30 is read as an afternoon time. */
 static size_t read_clock(const char *text, const char *at, int32_t *out)
 {
     enum { SIGNS_MAX = 10 };
@@ -110,7 +115,8 @@ static size_t read_clock(const char *text, const char *at, int32_t *out)
             break;
         }
         is_marked = is_marked || marks_clock(last, end, sign);
-        /* 一点 and 三点 are also everyday words. */
+        /* Skips prefixes that cannot be a whole time. Two characters count only if the first is a
+         * digit, because 一点 (one o'clock) also means "a little", and 三点 "three points". */
         if (!is_marked || sign == ' ' || splits(text, end) || (n == 2 && !is_digit(at))) {
             continue;
         }
@@ -138,8 +144,9 @@ size_t mention_read_hours(const char *text, const char *at, struct mentioned_hou
     return second > 0 ? (size_t)(next - at) + second : first;
 }
 
-/* A Chinese address is cut after the character that follows the house number, and an English one at
- * the first comma. */
+/* Returns the address up to its house number, without the floor or room. A Chinese address is cut
+ * after the character that follows the number (usually 号), and an English one at the first comma.
+ * The whole address is returned if no street with a number is found. */
 const char *mention_cut_address(const char *address, enum lang lang, struct arena *arena)
 {
     size_t len = strcspn(address, lang == LANG_ZH ? DIGITS : ","), sign = 0;

@@ -10,7 +10,8 @@
 #include "core/content/load/key_forms.h"
 
 struct detail {
-    const char *was, *now; /* `now` is NULL if nothing clearly takes the old one's place. */
+    /* The old text and its replacement. `now` is NULL if there is no single clear replacement. */
+    const char *was, *now;
     bool is_hours;
     struct detail *next;
 };
@@ -24,7 +25,7 @@ struct finder {
     const struct stale_detail *first, **end;
 };
 
-/* ---- what has changed ---- */
+/* ---- listing the station's changed phone numbers, address and hours ---- */
 
 static void add_detail(struct finder *finder, const char *was, const char *now, bool is_hours)
 {
@@ -48,7 +49,9 @@ static void add_phones(struct finder *finder, const json_t *was, const json_t *n
         const char *old = json_word(was, keys[i]);
         bool is_kept = false;
         for (size_t k = 0; k < sizeof keys / sizeof keys[0]; k++) {
-            /* A night phone that was the desk's old number may need the new one too. */
+            /* An old number is not outdated while any of the three phone fields still has it. The
+             * exception is a night or text phone that merely repeated the old main number, because
+             * staff may have forgotten to change that field too. */
             bool was_desk = i == 0 && k > 0 && str_equal(old, json_word(was, keys[k]));
             is_kept = is_kept || (!was_desk && str_equal(old, json_word(now, keys[k])));
         }
@@ -56,8 +59,8 @@ static void add_phones(struct finder *finder, const json_t *was, const json_t *n
             continue;
         }
         add_detail(finder, old, json_word(now, keys[i]), false);
-        /* Local texts often omit the area code, which has three digits if it begins with 01 or 02,
-         * and otherwise four. */
+        /* Texts often omit the area code, so the number is also searched for without it. A Chinese
+         * area code has three digits if it begins with 01 or 02, and otherwise four. */
         if (old[0] == '0' && strlen(old) >= WITH_AREA_CODE_LEAST) {
             old += old[1] <= '2' ? 3 : 4;
             add_detail(finder, old + (*old == '-'), json_word(now, keys[i]), false);
@@ -80,8 +83,8 @@ static void add_address(struct finder *finder, const json_t *was, const json_t *
     }
 }
 
-/* Returns the station's weekly hours. Older content has no `week`, so the desk's hours are then
- * used for Monday to Friday. */
+/* Returns the station's weekly opening hours. A station in the older JSON format has no `week` key;
+ * the opening and closing times under its `desk` key then apply from Monday to Friday. */
 static struct opening_week read_week(const json_t *station)
 {
     struct opening_week week = {0};
@@ -122,8 +125,8 @@ static bool has_clock(const struct opening_week *week, int32_t second)
     return has;
 }
 
-/* Records a time at which the station no longer opens or closes. It has no replacement, because a
- * text may name the same time for another reason. */
+/* Records an old opening or closing time as outdated if the new hours, `after`, do not contain it.
+ * No replacement is offered, because a text may mention the same time for another reason. */
 static void add_clock(struct finder *finder, const struct opening_week *after, int32_t second)
 {
     if (!has_clock(after, second)) {
@@ -131,8 +134,9 @@ static void add_clock(struct finder *finder, const struct opening_week *after, i
     }
 }
 
-/* Records each old span of opening hours with its replacement. Unchanged spans are recorded too, so
- * that a span which changes on only some days is ambiguous and is not replaced. */
+/* Records each old span of opening hours with the new span that replaces it. Unchanged spans are
+ * recorded too: a span that changes on only some days then has two different replacements, and
+ * add_detail() keeps neither. */
 static void add_hours(struct finder *finder, const json_t *was, const json_t *now)
 {
     const struct opening_week before = read_week(was), after = read_week(now);
@@ -176,10 +180,11 @@ static bool list_details(struct finder *finder, const json_t *before, const json
     return finder->details != NULL;
 }
 
-/* ---- one text ---- */
+/* ---- replacing outdated details in one text ---- */
 
-/* Returns the length of the time or span at this place, or 0, and sets `*found` if it is an old
- * one. A text that is only one time is a setting, such as the start of the quiet hours. */
+/* Returns the length of the time or time span written at `at`, or 0. Sets `*found` if it matches
+ * opening hours that have changed. A text that consists of a single time is never matched, because
+ * it is a setting and not a sentence. */
 static size_t measure_hours(const struct finder *finder, const char *text, const char *at,
                             const struct detail **found)
 {
@@ -198,8 +203,9 @@ static size_t measure_hours(const struct finder *finder, const char *text, const
     return len;
 }
 
-/* Returns the text with old details replaced by new ones, and adds it to the finder's results if it
- * had an old one. The longest match wins, because a new address may contain the old one. */
+/* Returns the text with the station's old phone numbers, address and hours replaced by the new
+ * ones. A text that has an old value is also added to the finder's results. New values are matched
+ * too and the longest match wins, because a new address may contain the old one. */
 static const char *mend_text(struct finder *finder, const char *text)
 {
     const char *done = "", *rest = text;
@@ -234,7 +240,7 @@ static const char *mend_text(struct finder *finder, const char *text)
     return mended != NULL ? mended : text;
 }
 
-/* ---- all texts ---- */
+/* ---- replacing outdated details in all content ---- */
 
 static void mend_value(struct finder *finder, json_t *value)
 {
@@ -258,8 +264,9 @@ static void mend_value(struct finder *finder, json_t *value)
     }
 }
 
-/* Returns a copy of the object with the new details, which the caller owns. Hours are replaced only
- * in the station's objects that have no times of their own. */
+/* Returns a copy of the object with the station's old phone numbers, address and hours replaced;
+ * the caller frees it. Hours are replaced only in a station or an object that belongs to one, and
+ * not if it has a `starts` or `outage` key, because its texts then describe its own times. */
 static json_t *mend_object(struct finder *finder, struct thing thing, const json_t *object)
 {
     json_t *mended = json_deep_copy(object);

@@ -14,8 +14,8 @@
 
 struct hub_mark {
     const char *path; /* the marker file that shows that this hub has run before, or NULL */
-    /* The database's absolute path, which the file holds. NULL for the installed hub, whose file is
-     * empty. */
+    /* The database's absolute path, which is written into the marker file. It is NULL for a hub
+     * installed in /var/lib/yizhan-hub, whose marker file is empty. */
     const char *db;
 };
 

@@ -26,9 +26,10 @@ void filing_add_posting(struct store *store, json_t *part)
     json_decref(said);
 }
 
-/* ---- the subject ---- */
+/* ---- the heading and fee shown for a request ---- */
 
-/* In characters. An option as short as “灯” means little without its form. */
+/* A chosen option of at most this many characters, such as “灯” (lamp), is too vague to be a
+ * request's heading by itself, so the form's name is put before it. */
 enum { SHORT_OPTION_MAX = 3 };
 
 static const char *read_pair(const json_t *pair, size_t at)
@@ -37,16 +38,17 @@ static const char *read_pair(const json_t *pair, size_t at)
     return words != NULL ? words : "";
 }
 
-/* Returns the current bilingual text if its Chinese equals the words that were filed, and otherwise
- * the filed words for both languages. */
+/* `pair` holds the Chinese wording that was stored when a request was filed. Returns the current
+ * bilingual text `today` if its Chinese is still the same. Otherwise the English may no longer
+ * match, so the stored Chinese is returned for both languages. */
 static struct text translate(const json_t *pair, struct text today)
 {
     const char *filed = read_pair(pair, 1);
     return str_equal(text_in(today, LANG_ZH), filed) ? today : (struct text){filed, filed};
 }
 
-/* Returns whether the option is a catch-all such as "something else": its id is "other", or it
- * brings up a text question. */
+/* Returns whether the option is a catch-all such as "something else", which would make a useless
+ * heading. That is so if its id is "other", or if choosing it reveals a free-text question. */
 static bool says_nothing(const struct request_kind *form, const struct field *field, const char *id)
 {
     for (const struct field *one = form->fields; one < form->fields + form->fields_len; one++) {
@@ -59,9 +61,10 @@ static bool says_nothing(const struct request_kind *form, const struct field *fi
     return str_equal(id, "other");
 }
 
-/* Returns a heading made from the request's first choice, or an empty text. A report that others
- * can join is headed by the choice alone, unless that is very short. Other forms use the choice
- * only if it is their first question, and add the form's name. */
+/* Returns a heading for a request, made from the answer to its first multiple-choice question, or
+ * an empty text. A fault report that other residents can join (`is_joinable`) uses the answer
+ * alone, unless it is very short. Other forms use the answer only if that question comes first, and
+ * put the form's name before it. */
 static struct text name_choice(const struct request_kind *form, const json_t *filing,
                                struct arena *arena)
 {

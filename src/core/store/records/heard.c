@@ -3,8 +3,8 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 
-/* A time in the far future. As `listed_until`, it keeps a ticket listed until its holder is told
- * the news. */
+/* A time in the far future. Stored in the column `listed_until`, it keeps a ticket on the staff's
+ * list of residents to notify until the resident has been told of the change. */
 static const instant for_good = INT64_C(1) << 40;
 
 struct heard heard_take(struct query *row, int first)
@@ -51,7 +51,7 @@ void heard_put(struct store *store, const char *ticket, struct buf *out)
     }
 }
 
-/* ---- writing ---- */
+/* ---- updating the record of the facts that a resident knows ---- */
 
 static void save(struct store *store, const char *ticket, const struct heard *heard)
 {
@@ -94,8 +94,9 @@ void heard_follow(struct store *store, const char *ticket, struct heard *heard,
     if (str_equal(former, latest)) {
         return;
     }
-    /* Keep the old terms. A phone call or a viewing may be recorded late, and then counts for the
-     * terms that held at its time. */
+    /* Saves the ticket's previous facts with the time at which they ended. A report that the
+     * resident was phoned or viewed the ticket may arrive late, and learn() must then look up the
+     * facts as they were at that time. */
     db_run(store->db,
            "INSERT INTO former_terms(ticket, ended_at, terms) VALUES(?1, ?2, ?3)"
            " ON CONFLICT DO NOTHING",
@@ -138,7 +139,8 @@ static void learn(struct store *store, const char *ticket, struct heard *heard, 
 void heard_record(struct store *store, const char *ticket, unsigned which, instant seen_at)
 {
     struct heard heard;
-    /* A look at a ticket without news changes nothing, unless the terms have changed back since. */
+    /* The resident's viewing updates the known facts only if it covers a fact that the resident did
+     * not know, or if the ticket has changed since the last viewing (even if it changed back). */
     if (heard_read(store, ticket, &heard) && seen_at >= heard.shown_at &&
         ((heard.news & which) != 0 || heard.changed_at > heard.shown_at)) {
         heard.texted_at = (heard.news & which) != 0 || which == TERMS_ALL ? 0 : heard.texted_at;
