@@ -45,8 +45,8 @@ bool cry_lacks_reader(struct store *store, const struct alarm *alarm, const stru
     return !has_reader;
 }
 
-/* Returns the path of the page that shows the alarming text: the session's list of participants for
- * a booking, and otherwise the request's page. */
+/* Returns the path of the staff page that shows the resident's text that raised the alarm: the
+ * session's list of participants if the ticket is a booking, and otherwise the request's page. */
 static const char *find_words_page(struct ledger_call *call, const char *ticket)
 {
     struct query *row = db_query(store_db(call->store),
@@ -99,9 +99,9 @@ void cry_show(struct ledger_call *call, const struct alarm *alarm)
                                                          words, LT(call, MSG_ALARM_YOURS))});
 }
 
-/* Closes an alarm about a resident's text when staff take the alarm or its request. A taking at a
- * kiosk closes only earlier alarms, because an offline kiosk may deliver it after the resident
- * wrote. */
+/* Closes the alarm for a cry for help in a resident's text when staff take on that alarm or its
+ * request. Taking on the request at a kiosk closes only an alarm raised before then, because an
+ * offline kiosk may report that step after the resident has written something new. */
 static void end_by_taking(struct application *a)
 {
     struct alarm news = {.raised_at = 0};

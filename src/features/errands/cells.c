@@ -42,7 +42,8 @@ const char *errand_cell_fold(const char *text, struct arena *arena)
 {
     char *folded = arena_strdup(arena, text), *to = folded;
     for (uint32_t point; (point = take(&text)) != 0;) {
-        /* The word lists use the plain tick, because no font has the heavy one. */
+        /* Turn the heavy tick into the plain one. The result is looked up in lists of known words,
+         * which have only the plain tick because no font has the heavy one. */
         point = point == HEAVY_TICK ? TICK : point;
         if (point > ' ') {
             to += utf8_put(point >= 'A' && point <= 'Z' ? point - 'A' + 'a' : point, to);
@@ -99,9 +100,9 @@ static const char *skip_number(const char *at, uint32_t wanted)
     return number == wanted && is_closed ? at : NULL;
 }
 
-/* Returns where the list number `wanted` occurs, or NULL. `style` is the first character of the
- * list's first number. A number followed by a digit, as in "2.1寸", counts only after a break,
- * because it may be a decimal. */
+/* Returns where item number `wanted` of a numbered list begins in `text`, or NULL. The number must
+ * be written like the list's first one, whose first character is `style`. "2.1寸" may be a decimal,
+ * so a number that a digit follows counts only after a space, newline, ";" or "。". */
 static const char *find_number(const char *text, uint32_t wanted, uint32_t style)
 {
     uint32_t before = '\n';
@@ -158,9 +159,9 @@ static const char *split_at_signs(const char *text, bool at_commas, struct arena
     return add_paper(papers, from, from + strlen(from), arena);
 }
 
-/* Splits an unnumbered list of papers (documents to bring) into lines. Commas split it only if each
- * follows the name of a paper, and so not in "the cards, or a passport" or "the applicant's, the
- * spouse's card". */
+/* Splits an unnumbered list of documents to bring into one line for each document. Commas count as
+ * separators only if each follows the name of a document, so that "the cards, or a passport" and
+ * "the applicant's, the spouse's card" stay whole. */
 static const char *split_unnumbered(const char *text, struct arena *arena)
 {
     const char *papers = split_at_signs(text, true, arena);
@@ -189,8 +190,8 @@ const char *errand_cell_split_papers(const char *text, struct arena *arena)
         papers = add_paper(papers, from, next, arena);
         from = skip_number(next, number);
     }
-    /* If a text of several lines has no number 2, it is returned unchanged, with all its
-     * numbers. */
+    /* A text of several lines that has an item 1 but no item 2 is not a properly numbered list, so
+     * it is returned unchanged instead of losing only its first number. */
     return papers[0] == '\0' && strchr(from, '\n') != NULL
                ? text
                : add_paper(papers, from, from + strlen(from), arena);

@@ -71,7 +71,7 @@ const char *errand_header_say_place(const struct errand_list *list,
                : words;
 }
 
-/* ---- finding ---- */
+/* ---- finding the header ---- */
 
 bool errand_header_is_empty_row(const struct sheet *sheet, size_t row, struct arena *arena)
 {
@@ -85,7 +85,8 @@ bool errand_header_is_empty_row(const struct sheet *sheet, size_t row, struct ar
     return true;
 }
 
-/* Returns how many different roles the row's cells name. */
+/* Returns how many different known column headings (name, phone, fee and so on) the row has. The
+ * caller uses the count to recognise a table's header row. */
 static int count_roles(const struct sheet *sheet, size_t row, struct arena *arena)
 {
     bool is_seen[COLUMN_UNKNOWN + 1] = {[COLUMN_UNKNOWN] = true};
@@ -98,8 +99,9 @@ static int count_roles(const struct sheet *sheet, size_t row, struct arena *aren
     return n;
 }
 
-/* Returns whether `row` is a second header row, which subdivides some headings of the row `first`.
- * Its other cells are merged with the headings above, or blank. */
+/* Returns whether `row` is the lower half of a two-row table header, with subheadings for the row
+ * `first`. Blank and merged cells are ignored. Any text other than a known heading in the name or
+ * serial number column shows that the row holds data instead. */
 static bool is_second_row(const struct sheet *sheet, size_t first, size_t row, struct arena *arena)
 {
     bool has_own = false;
@@ -123,17 +125,17 @@ static const char *read_unit(const char *heading, struct arena *arena)
     const char *open = strchr(errand_cell_fold(heading, arena), '(');
     const char *unit = open != NULL ? arena_strndup(arena, open + 1, strcspn(open + 1, ")")) : "";
     const char *counted =
-        /* A unit that means working days is replaced by the wording that can follow a number in
-         * Chinese. */
+        /* The unit is later appended to bare numbers in the column, so each spelling of "working
+         * days" is replaced by the Chinese wording that can follow a number. */
         text_get(LANG_ZH, MSG_ERRAND_LIST_WORKING_DAYS);
     return !word_list_has(MSG_ERRAND_WORDS_UNITS, unit)         ? ""
            : word_list_has(MSG_ERRAND_WORDS_WORKING_DAYS, unit) ? counted
                                                                 : unit;
 }
 
-/* Returns a column's role, heading and unit, given its cells in the upper and lower header rows. A
- * general heading, such as 名称 or 电话, takes its meaning from the one above it and from the words
- * in its brackets. A line such as "Updated: 20 November" is no heading. */
+/* Returns what a spreadsheet column holds (its role), its heading and its unit, given its cells in
+ * the upper and lower header rows. A vague heading such as 名称 (name) or 电话 (phone) is read
+ * together with the heading above it, unless that is a note such as "Updated: 20 November". */
 static struct errand_column read_column(const char *upper, const char *lower, bool has_name,
                                         struct arena *arena)
 {
@@ -153,8 +155,8 @@ static struct errand_column read_column(const char *upper, const char *lower, bo
         heading = is_of_other ? group : heading;
     } else if ((role == ERRAND_PHONE || role == ERRAND_WHERE || role == ERRAND_WHEN) &&
                word_list_find(MSG_ERRAND_WORDS_UNUSED, both) != NULL) {
-        /* The column may hold, for example, the phone number for complaints, so the user is
-         * asked. */
+        /* The heading has a word such as "complaints", so the column may not be for applicants.
+         * Marking it unknown makes the import ask the user what it holds. */
         role = COLUMN_UNKNOWN;
         heading = both;
     }
@@ -172,7 +174,8 @@ static void read_columns(struct errand_header *header, size_t row, struct arena 
     for (size_t at = 0; at < sheet->columns; at++) {
         struct cell top = sheet_cell(sheet, row, at);
         const char *lower = has_two ? sheet_cell(sheet, next, at).text : "";
-        /* A CSV file has a merged heading only in its first column. */
+        /* In a CSV file, a heading that spans several columns is stored only in the first of them,
+         * so a blank cell above a subheading keeps the previous column's heading. */
         upper = top.text[0] != '\0' || lower[0] == '\0' ? top.text : upper;
         header->columns[at] = read_column(upper, lower, has_name, arena);
         has_name = has_name || header->columns[at].role == ERRAND_NAME;
@@ -199,8 +202,9 @@ bool errand_header_find(const struct errand_list *list, struct errand_header *he
     }
     read_columns(header, best, list->arena);
     size_t name = errand_header_find_column(header, ERRAND_NAME), labels = 0;
-    /* Headings down the name column show that the sheet is laid out as one card per errand, and not
-     * as a table. */
+    /* Count the headings, such as "phone" or "fee", that appear down the name column. Two or more
+     * show that the sheet has a block of labels and values for each errand instead of a table, so
+     * it is reported as having no header. */
     for (size_t row = header->first_row; row < sheet->rows && row < HEADER_ROWS_MAX; row++) {
         int role = errand_header_read_role(sheet_cell(sheet, row, name).text, list->arena);
         labels += role != COLUMN_UNKNOWN && role != ERRAND_NAME;
@@ -243,8 +247,8 @@ bool errand_header_meet_other(struct errand_list *list, const struct errand_head
     return true;
 }
 
-/* Ignores, with a remark, the columns of a second table to the right of the first. It is recognised
- * by a repeated name heading. */
+/* Marks the columns of a second table to the right of the first as unused, and tells the user so.
+ * The second table is recognised by a repetition of the name column's heading. */
 static void drop_table_beside(struct errand_list *list, struct errand_header *header)
 {
     size_t name = errand_header_find_column(header, ERRAND_NAME), end = header->sheet->columns;
@@ -258,10 +262,10 @@ static void drop_table_beside(struct errand_list *list, struct errand_header *he
     }
 }
 
-/* ---- doubts ---- */
+/* ---- asking the user about unclear columns ---- */
 
 struct column_survey {
-    const char *sample; /* NULL: the column is empty */
+    const char *sample; /* the column's first text, or NULL if the column is empty */
     size_t cells, legal_kinds, numbers, durations;
 };
 
@@ -360,8 +364,9 @@ void errand_header_settle(struct errand_list *list, struct errand_header *header
     const char *names[SPREADSHEET_COLUMNS_MAX] = {NULL}, *unused[SPREADSHEET_COLUMNS_MAX];
     drop_table_beside(list, header);
     size_t n = 0, unused_len = 0, bring = errand_header_find_column(header, ERRAND_BRING);
-    /* If there are columns for a paper's form, copies or necessity, each row names a single
-     * paper. */
+    /* If the sheet has a column for a document's form, number of copies or necessity, each row
+     * describes one document. The "what to bring" column is then read as one document per cell
+     * instead of as a list. */
     if (bring < header->sheet->columns &&
         errand_header_find_column(header, COLUMN_PAPER) == header->sheet->columns) {
         for (int role = COLUMN_PAPER_FORM; role <= COLUMN_PAPER_NEED; role++) {

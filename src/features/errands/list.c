@@ -1,4 +1,5 @@
-/* Turns the rows below each sheet's header into errands. */
+/* Reads an imported spreadsheet of errands (procedures such as applying for a permit), turning the
+ * rows below each sheet's header into errands. */
 #include "features/errands/list.h"
 
 #include <string.h>
@@ -10,13 +11,14 @@
 #include "features/errands/header.h"
 
 #define DIGITS "0123456789"
-/* Formats a text for an errand. Errands are stored in Chinese, whatever the language of the
- * preview. */
+/* Formats a text that will be stored in an imported errand. Errands are stored in Chinese, whatever
+ * the language in which the user sees the import's preview. */
 #define WRITE(reading, ...) text_fmt((reading)->list->arena, LANG_ZH, __VA_ARGS__)
 
 enum { SECTION_MOST = 16, SHORT_SUBNAME_MOST = 4 };
 
-/* The facts that an errand's rows give for one group of applicants. */
+/* The facts of an errand (what to bring, where to go and so on) for one group of applicants. A
+ * spreadsheet may list one errand in several rows, with different facts for each group. */
 struct applicant_group {
     const char *facts[ERRAND_FACTS];
     struct applicant_group *next;
@@ -28,21 +30,22 @@ struct sheet_reading {
     size_t row;
     const char *topic; /* The topic from the sheet's name or the section's title, or NULL. */
     const char *hours; /* The opening hours from a note above or below the table, or NULL. */
-    /* Each column's text in this row, and in the last errand's. */
+    /* `cells` has each column's text in the current row. `above` has its text in the errand read
+     * last, to which ditto marks and blank cells may refer. */
     const char *cells[SPREADSHEET_COLUMNS_MAX], *above[SPREADSHEET_COLUMNS_MAX];
-    /* 1 if a blank cell repeats the cell above it, 0 if not, and -1 until the user has been
-     * asked. */
+    /* The user's answer to whether blank cells in this sheet stand for the text above them: 1 for
+     * yes, 0 for no, and -1 until the user has been asked. */
     int fills_blanks;
     const char *fault; /* why the errand that is being read cannot be loaded, or NULL */
-    const char *doubt; /* The reason to ask the user before loading that errand, or NULL. */
-    bool is_alone;     /* This row has a single text. */
-    bool is_bare;      /* The errand that is being read consists of one row with a single text. */
+    const char *doubt; /* why the user must confirm the errand being read, or NULL */
+    bool is_alone;     /* Only one cell of the current row is filled. */
+    bool is_bare;      /* The errand being read has only one row, with one filled cell. */
     struct errand_row errand;
-    /* The errand's finished groups of applicants. The current group's facts are in
-     * `errand.fields`. */
+    /* If the errand's rows differ by group of applicants, this lists the groups already read. The
+     * facts of the group being read are in `errand.fields`. */
     struct applicant_group *groups;
     size_t errand_row;
-    json_t *names; /* Maps each name to the index in the list of the last errand with that name. */
+    json_t *names; /* Maps an errand's name to its latest index in `list->rows`. */
 };
 
 static const char *say_row(const struct sheet_reading *reading)
@@ -66,8 +69,9 @@ static bool says(const struct sheet_reading *reading, enum msg words, const char
 
 /* ---- rows that are no errands ---- */
 
-/* Stores the opening hours that a note mentions in `reading->hours`. They run from a word for
- * "hours" to the end of the sentence, and must contain a digit. */
+/* If a note in the spreadsheet mentions opening hours, stores them in `reading->hours` for errands
+ * that have none. The hours are the text from a word for "hours" to the end of the sentence, and
+ * must contain a digit. */
 static void note_hours(struct sheet_reading *reading, const char *text)
 {
     const char *from = word_list_find(MSG_ERRAND_WORDS_HOURS, text);
@@ -84,7 +88,9 @@ static void note_hours(struct sheet_reading *reading, const char *text)
     reading->hours = strpbrk(hours, DIGITS) != NULL ? hours : reading->hours;
 }
 
-/* Handles an empty row, a repeated header, a section's title or a note. */
+/* Returns true if the current row is not an errand, but an empty row, a repeated header, a
+ * section's title or a note. A title becomes the topic of the errands below it, and a note is
+ * reported to the user. */
 static bool take_aside(struct sheet_reading *reading)
 {
     struct errand_list *list = reading->list;
@@ -152,8 +158,9 @@ static void read_cells(struct sheet_reading *reading)
     }
 }
 
-/* Returns the cell's text, and records a fault or a doubt if the text looks damaged. Spreadsheet
- * programs alter texts that they mistake for numbers, dates or formulas. */
+/* Returns the cell's text. If the text looks damaged, sets `reading->fault`, which rejects the
+ * errand, or `reading->doubt`, which asks the user. Spreadsheet programs alter texts that they
+ * mistake for numbers, dates or formulas. */
 static const char *check_cell(struct sheet_reading *reading, size_t at)
 {
     enum { LANDLINE_WITHOUT_ZERO = 10 };
@@ -203,7 +210,9 @@ static const char *word_paper(struct sheet_reading *reading, const char *paper)
         details[0] != '\0' ? WRITE(reading, MSG_ERRAND_LIST_WITH, paper, details) : paper, arena);
 }
 
-/* Returns the text that a non-blank cell adds to the errand's field. */
+/* Returns the wording with which a non-blank spreadsheet cell is stored in the errand. For example,
+ * "no" in the fee column becomes the phrase for "no fee", and a bare number gets the column's
+ * unit. */
 static const char *word_cell(struct sheet_reading *reading, size_t at, const char *text)
 {
     const struct errand_column *column = &reading->header->columns[at];
@@ -236,8 +245,9 @@ static const char *word_cell(struct sheet_reading *reading, size_t at, const cha
                : text;
 }
 
-/* Returns whether this blank cell repeats the cell above it, asking the user once for each sheet.
- * Merged cells are blank in a CSV file, and some people leave out what repeats. */
+/* Returns whether this cell is blank and stands for the text above it. The user is asked once for
+ * each sheet, because a blank may mean "nothing", but merged cells are also blank in a CSV file,
+ * and some authors leave out repeated values. */
 static bool fills_blank(struct sheet_reading *reading, size_t at)
 {
     const struct errand_header *header = reading->header;
@@ -258,8 +268,8 @@ static bool fills_blank(struct sheet_reading *reading, size_t at)
     return reading->fills_blanks;
 }
 
-/* Appends a line to a field's text. The phrase "no papers needed" is dropped if another cell of the
- * errand names a paper. */
+/* Appends a line to the text of an errand's field. The phrase "no papers needed" is dropped if the
+ * field also gets any other line, since that line names a paper to bring. */
 static const char *add_line(const char *text, const char *line, struct arena *arena)
 {
     const char *none = text_get(LANG_ZH, MSG_ERRAND_LIST_NO_PAPERS);
@@ -270,8 +280,9 @@ static const char *add_line(const char *text, const char *line, struct arena *ar
     return errand_cell_append(text, line, arena);
 }
 
-/* Adds the row's cells to the errand's fields. Columns are taken in the order of their roles, so
- * that the office and the levels are appended after the place, and the steps after the note. */
+/* Adds the row's cells to the errand's fields. Several columns can feed one field, so they are
+ * taken in the order of their role constants and not of the sheet: for example, the office is
+ * appended after the address, and the steps after the note. */
 static void add_cells(struct sheet_reading *reading, bool is_first_row)
 {
     const struct errand_header *header = reading->header;
@@ -330,9 +341,9 @@ static const char *join_lines(const struct sheet_reading *reading, const char *l
                                join_lines(reading, end + 1));
 }
 
-/* Returns one fact's text for all groups of applicants. If the groups differ, each gets a labelled
- * line, so that nobody brings another group's papers. The fact is NULL either in all groups or in
- * none. */
+/* Returns one fact of an errand, such as the papers to bring, as one text for all groups of
+ * applicants. If the groups differ, each gets a labelled line, so that nobody brings another
+ * group's papers. Only the first group is tested for NULL, as all groups have the same columns. */
 static const char *join_groups(const struct sheet_reading *reading, enum errand_fact fact)
 {
     const char *shared = reading->groups->facts[fact], *lines = NULL;
@@ -426,7 +437,9 @@ static void check_lengths(struct sheet_reading *reading)
     }
 }
 
-/* Returns false for a row that only repeats an earlier one. */
+/* Returns false if the errand just read has the same name and facts as an earlier one, so that it
+ * is skipped. If only the name is the same and the row has no id, sets `reading->doubt` so that the
+ * user is asked. */
 static bool check_repetition(struct sheet_reading *reading)
 {
     struct errand_list *list = reading->list;
@@ -536,8 +549,9 @@ static void read_rows(struct sheet_reading *reading)
         const char *topic = reading->topic;
         if (!take_aside(reading)) {
             read_row(reading);
-            /* The errand above a section's title is finished with the previous section's topic. */
         } else if (reading->topic != topic) {
+            /* The row was a section's title and has changed the topic. The errand above the title
+             * belongs to the previous section, so finish it with the previous topic. */
             const char *next = reading->topic;
             reading->topic = topic;
             end_errand(reading);

@@ -19,14 +19,20 @@ struct planning {
     const json_t *content;
     const char *station;
     day_number today;
-    json_t *errands; /* all pages with a card, in their order */
-    /* has as a key the id of each errand that a row has been matched with */
+    json_t *errands; /* the stored errands, which are the content's pages with a "card" */
+    /* The ids of the stored errands that an imported row has been matched with, as keys. No errand
+     * may be matched twice. */
     json_t *claimed;
-    const json_t **stored;    /* for each row: the errand that it updates, or NULL */
-    const char **short_names; /* for each row: its name as errands_shorten_name returns it */
-    const char **identities;  /* for each row: its name as errands_identify returns it */
-    json_t *replaced;         /* for each row: an array of the errands that it replaces */
-    json_int_t order;         /* the highest `order` of any page so far */
+    /* For each imported row, the stored errand that the row updates, or NULL. */
+    const json_t **stored;
+    /* For each imported row, its name without a verb such as "apply for" at either end. */
+    const char **short_names;
+    /* For each imported row, its name in a standard spelling, by which errands are compared. */
+    const char **identities;
+    /* For each imported row, an array of the stored errands that the row replaces. */
+    json_t *replaced;
+    /* The highest sort position of any page; new errands are put after it. */
+    json_int_t order;
     struct errand_plan plan;
 };
 
@@ -66,8 +72,8 @@ static const char *make_digest(const char *text, struct arena *arena)
     return arena_printf(arena, "%08x", (unsigned)(hash_word(hash_text(HASH_BEGIN, text), 0) >> 32));
 }
 
-/* Returns the hash that this field had at the last import, or NULL if the errand was never
- * imported. */
+/* Returns the hash of the text that the last import gave this field of the errand, or NULL if the
+ * errand was never imported. A text that differs from the hash has been edited by staff. */
 static const char *get_digest(const json_t *page, int field, struct arena *arena)
 {
     const char *all = json_word(json_object_get(page, "card"), "loaded");
@@ -196,8 +202,9 @@ static size_t find_replacing_row(struct planning *planning, const json_t *page, 
     return rows[chosen];
 }
 
-/* Fills `planning->replaced` with the existing errands that each row replaces. Several stations may
- * have a copy of the same built-in errand, so the user is asked only once for each name. */
+/* Fills `planning->replaced` with the stored errands that each imported row replaces. The result is
+ * remembered by name, because several stations may have a copy of the same built-in errand and the
+ * user should be asked about it only once. */
 static void find_replaced(struct planning *planning)
 {
     json_t *hidden = json_object(), *answered = json_object();
@@ -258,7 +265,8 @@ static void take_over_words(struct planning *planning, json_t *page, const json_
         json_object_set(json_object_get(page, "card"), "topic",
                         json_object_get(json_object_get(old, "card"), "topic"));
     }
-    /* An errand that all stations share must not refer to the subjects of a single station. */
+    /* Copy the old errand's search subjects, unless the new errand is for all stations (`station`
+     * is "") and the old one belongs to one station, whose subjects the others lack. */
     if (planning->station[0] != '\0' || json_word(old, "station")[0] == '\0') {
         json_object_set(page, "subjects", json_object_get(old, "subjects"));
     }
@@ -318,7 +326,9 @@ static const char *say_text(const struct errand_list *list, const char *text)
     return line[0] != '\0' ? line : text_get(list->lang, MSG_ERRAND_PLAN_BLANK);
 }
 
-/* Merges one text of the row into the errand, and returns its new digest. */
+/* Merges one field of imported row `i` into the stored errand, and returns the hash to store for
+ * that field. The hash shows at the next import whether staff have edited the text. If both staff
+ * and the spreadsheet have changed the text, the user is asked which to keep. */
 static const char *merge_field(struct planning *planning, size_t i, json_t *page, int field)
 {
     struct errand_list *list = planning->list;
@@ -326,13 +336,14 @@ static const char *merge_field(struct planning *planning, size_t i, json_t *page
                *label = errand_list_label_field(field, list->lang);
     const char *now = errand_plan_get_field(planning->stored[i], field);
     const char *base = get_digest(planning->stored[i], field, list->arena);
-    /* The errand was written by staff and never imported. A filled cell replaces its text, but a
-     * blank cell must not erase it. */
+    /* An errand that was never imported has no stored hash, so make one up. It lets a filled cell
+     * replace the text that staff wrote, but keeps a blank cell from erasing that text. */
     if (base == NULL) {
         base = make_digest(listed != NULL && listed[0] != '\0' ? now : "", list->arena);
     }
-    /* Keep the old digest if the list lacks this column, or if an exported row repeats the stored
-     * text. An edit by staff is then still recognised as an edit at the next import. */
+    /* Keep the old hash if the spreadsheet lacks this column, or if the row comes from an export
+     * (it has an id) and only repeats the stored text. An edit by staff then still differs from the
+     * hash, and is recognised at the next import. */
     if (listed == NULL || (str_equal(listed, now) && list->rows[i].id[0] != '\0')) {
         return base;
     }
@@ -358,8 +369,8 @@ static const char *merge_field(struct planning *planning, size_t i, json_t *page
     return digest;
 }
 
-/* Returns the shared errand that this row repeats unchanged, or NULL. A station's export includes
- * the errands that all stations share, and importing it must not duplicate them. */
+/* Returns the errand shared by all stations that this imported row repeats unchanged, or NULL. A
+ * station's export includes the shared errands, and importing that file must not duplicate them. */
 static const json_t *find_shared_twin(const struct planning *planning, const struct errand_row *row)
 {
     const json_t *page = copy_object(planning->content, "page", row->id);
@@ -409,8 +420,9 @@ static const char *say_names(const struct errand_list *list, const char *const *
                : some;
 }
 
-/* Asks whether to remove the errands of earlier imports that this list lacks. They are kept by
- * default, because each department may send a list of its own. */
+/* Asks the user whether to remove the errands that came from earlier imports but are missing from
+ * this spreadsheet. They are kept by default, because each department may send a spreadsheet with
+ * only its own errands. */
 static void plan_missing(struct planning *planning)
 {
     struct errand_list *list = planning->list;

@@ -43,7 +43,7 @@ static void check_backup(struct health *health)
     if (at == 0) {
         finding.trouble = "none";
         finding.says = health_say(MSG_DOCTOR_BACKUP_NONE);
-        /* A new hub gets time to make its first nightly backup. */
+        /* Delay the alert, so that a new hub has time to make its first nightly backup. */
         finding.patience_s = BACKUP_LATE_S;
     } else if (at - health->now >= BACKUP_LATE_S) {
         finding.trouble = "old";
@@ -63,7 +63,8 @@ static void check_backup(struct health *health)
     health_add(health, finding);
 }
 
-/* Judges the copies on kiosks and in a manager's download. */
+/* Returns the health finding about backup copies outside the hub. It is good if a kiosk holds a
+ * copy or a manager has downloaded one, and is otherwise a warning. */
 static struct health_finding judge_places(struct health *health, const char *lock,
                                           const struct backup_copy *copy)
 {
@@ -83,7 +84,8 @@ static struct health_finding judge_places(struct health *health, const char *loc
         }
         return good;
     }
-    /* A hub inside a kiosk has no staff web page to link to. */
+    /* If the hub runs inside a kiosk, it serves no staff web pages, so this warning has no link to
+     * the backup page. */
     if (!store_meta_is_absent(health->store, "kiosk")) {
         return (struct health_finding){HEALTH_OFFSITE, HEALTH_WARNING, "none",
                                        health_say(MSG_DOCTOR_OFFSITE_NONE),
@@ -110,8 +112,9 @@ static void check_offsite(struct health *health, const char *lock, const struct 
                                      .audience = HEALTH_MANAGERS, .kiosk_word = "hub_offsite"};
     switch (last.state) {
     case OFFSITE_UNUSED:
-        /* An off-site location is configured, and the journal's check already reports its
-         * failure. */
+        /* Copying the journal off-site has failed, so an off-site location is configured.
+         * check_offsite_journal reports that failure, and a warning that there is no such location
+         * would be wrong. */
         if (journal_copy_read(health->store, health->now).state == OFFSITE_FAILED) {
             return;
         }

@@ -1,4 +1,5 @@
-/* Tells staff of a doubted clock (core/store/ops/clock_doubt.h), and lets a manager confirm it.
+/* Warns staff when the hub's clock has leapt by more than 30 days, and lets a manager confirm the
+ * new date. Until it is confirmed, the hub postpones erasures (core/store/ops/clock_doubt.h).
  *
  *   clock_confirm   {"at": the time that the page showed, "by": ID} */
 #include <jansson.h>
@@ -64,8 +65,9 @@ static void judge(struct application *a)
     verdict_set_by_hub(a, may ? REASON_NONE : REASON_NO_RIGHT);
 }
 
-/* Does nothing, because replaying the op in a rebuild must not clear a later doubt about the clock.
- * after_live_apply handles the live op. */
+/* Deliberately does nothing when a manager's confirmation of the clock is applied. This function
+ * also runs when the log is replayed, and an old confirmation must not clear a later warning about
+ * the clock. after_live_apply acts on a new confirmation. */
 static void derive_nothing(struct application *a)
 {
     (void)a;
@@ -79,7 +81,8 @@ static void after_live_apply(struct application *a)
     }
 }
 
-/* Adds nothing to the menu, because only the reminder links to this page. */
+/* Adds no entry to the staff menu, because the page for confirming the clock is reached only from
+ * the warning that the clock may be wrong. */
 static void offer_nothing(struct ledger_call *call)
 {
     (void)call;

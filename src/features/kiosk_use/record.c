@@ -1,6 +1,6 @@
-/* A kiosk's totals before they are sent. Besides the counts, a day has two kinds of row in
- * use_open: "report" has the report's number, and each "sealed" has one encrypted search as its
- * item. */
+/* Collects a kiosk's daily usage counts in the table use_open until they are sent to the hub.
+ * Besides the counts, a day has one "report" row, with the random number that identifies its
+ * report, and a "sealed" row for each unanswered search, with the encrypted words as its item. */
 #include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,8 +11,8 @@
 #include "core/store/ops/submit.h"
 #include "features/kiosk_use/use.h"
 
-/* The most counts that fit into an op's body, and the most searches that fit into its envelope. The
- * rarest counts are left out. */
+/* The most usage counts and encrypted searches in a kiosk's daily report, so that the report fits
+ * the size limits of a logged operation. If there are more counts, the smallest are left out. */
 enum { COUNTS_MAX = 250, SEALED_MAX = 300 };
 
 static void add(struct store *store, day_number day, const char *what, const char *item, int64_t n)
@@ -55,8 +55,9 @@ static void add_entry(struct store *store, const struct use_entry *entry)
     }
 }
 
-/* Submits a day's report as an op, and takes ownership of `body` and `sealed`. Searches older than
- * their retention period are not sent. */
+/* Logs a day's usage report as an operation for the hub, and frees `body` (the counts) and `sealed`
+ * (the encrypted searches). The searches are left out if the day is so long ago that they would
+ * already be due for erasure. */
 static enum status submit(struct store *store, json_t *body, json_t *sealed, int32_t age_days)
 {
     struct apply_context context = {.arrived_at = store->env->wall(store->env->ctx)};
@@ -65,7 +66,8 @@ static enum status submit(struct store *store, json_t *body, json_t *sealed, int
     struct buf plain = {0};
     unsigned char *box = NULL;
     enum status status = OK;
-    /* The op is made at any time of its day, so a whole day is taken off for that. */
+    /* The searches may be kept for MISSED_WORDS_DAYS from their own day, but `erase_days` counts
+     * from now. So subtract their age, and one more day for the part of today that has passed. */
     int32_t erase_days = MISSED_WORDS_DAYS - 1 - (age_days > 0 ? age_days : 0);
     if (json_array_size(sealed) > 0 && erase_days > 0) {
         char *list = json_dumps(sealed, JSON_COMPACT);
@@ -87,8 +89,9 @@ static enum status submit(struct store *store, json_t *body, json_t *sealed, int
     return status;
 }
 
-/* Submits a day's totals and deletes its rows. They are sorted, so that they do not reveal the
- * order of the visits. Counts from a time without a valid clock (day 0) are reported as today's. */
+/* Sends a day's usage counts and searches to the hub as one report, and deletes them from use_open.
+ * They are sorted, so that the report does not reveal the order of the visits. Counts from a time
+ * when the kiosk had no valid clock (day 0) are reported as today's. */
 static enum status close_day(struct store *store, day_number day, day_number today)
 {
     json_t *counts = json_array(), *sealed = json_array();
@@ -116,8 +119,8 @@ static enum status close_day(struct store *store, day_number day, day_number tod
                   sealed, today - day);
 }
 
-/* Returns the earliest unreported day other than today, or -1 if there is none or today is
- * unknown. */
+/* Returns the earliest day other than today whose usage counts have not been reported to the hub
+ * yet. Returns -1 if there is none, or if the kiosk does not know the date (`today` is 0). */
 static day_number find_over(struct store *store, day_number today)
 {
     return today == 0 ? -1

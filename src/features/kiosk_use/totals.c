@@ -11,8 +11,8 @@
 #include "core/store/measure_sql.h"
 
 /* Returns the day of the kiosk's last use, and for how many days it has been unused. Days count
- * only up to the kiosk's last report, as it may have been used since. If its vitals have no touch,
- * as after a restart, only its daily totals are used. */
+ * only until the hub last heard from the kiosk, which may have been used since. If the kiosk's
+ * status report has no time of a last touch, as after a restart, only its daily counts are used. */
 struct use_last use_find_last(struct store *store, const char *kiosk)
 {
     struct use_last last = {0};
@@ -52,7 +52,8 @@ struct reading {
     struct use_station *out;
 };
 
-/* Moves a list into the arena. */
+/* Copies the array in `list`, whose elements have `size` bytes, into the arena and frees `list`.
+ * Returns the copy, and stores the number of elements in `*n`. */
 static void *keep(struct arena *arena, struct buf *list, size_t size, size_t *n)
 {
     *n = list->len / size;
@@ -116,8 +117,9 @@ static struct text name_tile(const struct reading *reading, const char *id)
     return (struct text){"", ""};
 }
 
-/* Returns the name of a tile, errand, request form or event. The name is empty if the object no
- * longer exists or has become confidential. */
+/* Returns the name of the menu tile, information page, request form or event that a usage count
+ * refers to. The name is empty if that object no longer exists or has become confidential, and the
+ * caller then leaves the count out. */
 static struct text name_thing(const struct reading *reading, enum use_what what, const char *id)
 {
     const struct catalogue *catalogue = reading->catalogue;
@@ -175,15 +177,15 @@ static void read_things(const struct reading *reading)
     qsort(out->forms, out->forms_n, sizeof *out->forms, by_unsent);
 }
 
-/* SQL for the enum use_way of the op `o`: 0 at a kiosk, 1 by phone, 2 at the desk. Ops from the API
- * get 3, which is not counted. */
+/* SQL for how the request or booking in the logged operation `o` was made, as an enum use_way: 0 at
+ * a kiosk, 1 by phone, 2 at the desk. One made through the API gets 3, which is not counted. */
 #define WAY                                                                                        \
     "CASE WHEN (o.body ->> 'via') = 'phone' THEN 1 WHEN (o.body ->> 'via') = 'api' THEN 3"         \
     " WHEN o.helper <> '' OR o.kiosk = 'hub' THEN 2 ELSE 0 END"
 
-/* Counts the station's requests and bookings by the way in which they were made. A booking of
- * several dates counts once. One that was made at the hub has no kiosk, and belongs to the station
- * that its op names, or else to that of its event. */
+/* Counts how many of the station's requests and bookings were made at a kiosk, by phone and at the
+ * desk. A booking of several dates counts once. A booking made on the hub has no kiosk, so it
+ * counts for the station recorded with the operation, or else for the booked event's station. */
 static void read_ways(const struct reading *reading)
 {
     const struct use_question *question = reading->question;

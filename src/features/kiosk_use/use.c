@@ -1,4 +1,5 @@
-/* The op use_day, and how the hub stores its totals. */
+/* Validates use_day, the logged operation with a kiosk's usage counts for one day, and stores those
+ * counts on the hub. */
 #include "features/kiosk_use/use.h"
 
 #include <jansson.h>
@@ -8,7 +9,8 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/store/internal.h"
 
-/* The cap on each daily count. No real kiosk exceeds it, and it keeps the sums from overflowing. */
+/* The cap on each count in a kiosk's daily usage report. No real count exceeds the seconds of a
+ * day, and the cap keeps a faulty report from overflowing the sums. */
 enum { COUNT_MAX = DAY_S };
 
 const char *use_name_what(enum use_what what)
@@ -56,8 +58,9 @@ static void add_count(struct application *a, day_number day, enum use_what what,
            n < COUNT_MAX ? n : (int64_t)COUNT_MAX);
 }
 
-/* Returns whether `item` is valid for this count: empty for a total, and otherwise an id. Reports
- * show items unchanged, so free text must not get in. */
+/* Returns whether `item` is valid for this kind of usage count: empty for a total such as visits,
+ * and otherwise the id of the thing counted. Reports show items unchanged, so free text from a
+ * kiosk must not get in. */
 static bool is_item_of(enum use_what what, const char *item)
 {
     size_t len = strspn(item, "abcdefghijklmnopqrstuvwxyz0123456789-.");
@@ -77,12 +80,14 @@ static void add_counts(struct application *a, day_number day)
             }
         }
     }
-    /* A row for the seconds, even of 0, marks the day as reported. */
+    /* Always store a count of seconds, 0 if the kiosk sent none, because other queries take that
+     * row as proof that the kiosk has reported this day. */
     add_count(a, day, USE_SECONDS, "", 0);
 }
 
-/* Stores a kiosk's daily report, unless it is a duplicate. A day that a wrong clock has put into
- * the future counts as the day of the op. */
+/* Stores a kiosk's daily usage report, unless the hub already has a report with the same number. If
+ * a wrong clock has dated the report in the future, it counts for the day on which the operation
+ * was made. */
 static void apply(struct application *a)
 {
     int64_t told = row_int(a->body.json, "day");

@@ -13,20 +13,21 @@
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
 
-/* At most this many of the newest searches are decrypted for one page, which takes about a
- * second. */
+/* The page that lists visitors' unanswered searches decrypts at most this many of the newest ones.
+ * That takes about a second. */
 enum { OPENED_MAX = 10000 };
 
 struct use {
     const char *words, *station;
     int64_t op;
-    size_t index; /* among the searches of its op */
+    size_t index; /* the search's position in the logged operation that carried it */
     instant at;
     bool is_dismissal;
 };
 
-/* Appends a decrypted search to `uses`. The words are cleaned again, so that the page does not
- * depend on what a kiosk has done. */
+/* Appends a visitor's decrypted search to `uses`. The kiosk should already have cleaned the words,
+ * but the hub runs missed_words_clean again rather than trust the kiosk with what staff are
+ * shown. */
 static void add_use(struct buf *uses, struct use use, const json_t *opened, struct arena *arena)
 {
     char words[MISSED_WORDS_SIZE];
@@ -93,7 +94,9 @@ static int by_visits(const void *a, const void *b)
                                          : strcmp(left->words, right->words);
 }
 
-/* Whether the words lead to an item at this station, or one of its errands now has them. */
+/* Returns whether a search for `words`, which once found nothing, needs no more attention at this
+ * station: staff have linked the words to an item, an errand's name or keywords contain them, or
+ * the station no longer exists. */
 static bool is_answered(const struct catalogue *catalogue, const char *station, const char *words)
 {
     struct arena arena = {0};
@@ -112,7 +115,8 @@ static bool is_answered(const struct catalogue *catalogue, const char *station, 
     return is_so;
 }
 
-/* Returns the first station of these uses at which their words find nothing, or NULL. */
+/* Given `n` searches for the same words, returns the first of their stations at which the words
+ * still find nothing, or NULL. Each station is tested only once. */
 static const char *find_lacking(const struct catalogue *catalogue, const struct use *uses, size_t n)
 {
     for (size_t i = 0; i < n; i++) {

@@ -11,8 +11,9 @@
 
 #define WORDS "zh"
 
-/* Returns the op's public words from its envelope, or NULL once they are erased. `arrived` is the
- * envelope of an op that is not stored yet, or NULL. */
+/* Decrypts and returns the text that staff typed for a public board in the logged operation `op`,
+ * or NULL if the text has been erased. If the operation is not stored yet, the caller passes its
+ * encrypted part as `arrived`, which is otherwise NULL. */
 static const char *read_words(struct store *store, int64_t op, const struct envelope *arrived,
                               struct arena *arena)
 {
@@ -77,15 +78,17 @@ static instant find_end(struct store *store, int64_t op, instant written_at)
     return is_needed ? 0 : written_at;
 }
 
-/* Returns the op's own row as the record that owns the words. If a request owned them, erasing it
- * would remove them from the public board. */
+/* Returns the logged operation itself as the record with which its public text is kept and erased.
+ * By default that record would be the resident's request, and erasing the request would then remove
+ * the text from the public board. */
 static int64_t find_own_row(struct application *a)
 {
     return a->n;
 }
 
-/* Erases the notes of the events in the turn after this op. A posting's last step completes its
- * requests in that turn, and copies its words there (features/wall/course.c). */
+/* When the text of a step of a public wall posting is erased, erases its copies in ticket histories
+ * too. The posting's last step completes the linked requests, and copies its text into events at
+ * the next history position, `turn + 1` (features/wall/course.c). */
 static void forget_completions(struct store *store, int64_t op, const json_t *body)
 {
     (void)body;
@@ -110,8 +113,9 @@ const struct typed_row public_words_rows[] = {
     {OP_CONCERN_WORDS, WORDS, .is_public = true, .record = find_own_row, .kept_until = find_end},
     {0}};
 
-/* After an erasure, makes the public texts due for their retention check at once. The check is
- * normally daily, but a manager expects erased words to go now. */
+/* After staff strike out a text or erase a person, makes all texts for public boards due at once
+ * for the check that erases those no longer shown. That check is normally daily, but a manager
+ * expects removed words to be erased immediately. */
 void public_words_hear(struct application *a)
 {
     if (a->kind == OP_STRIKE || a->kind == OP_PERSON_ERASE) {

@@ -14,11 +14,12 @@
 #include "features/news/truth.h"
 #include "features/requests/caller.h"
 
-/* The earliest news that showings_catch_up has yet to look at, or 0. */
+/* The meta key for the time of the earliest change to a request that showings_catch_up has not
+ * processed yet, or 0. That function finds out which residents want a neighbour to bring news. */
 #define META_UNSORTED "news_unsorted"
 
-/* An op that reaches the hub more than this many seconds late was not answered while the visitor
- * was at the kiosk. */
+/* If a kiosk's operation reaches the hub more than this many seconds after it was made, the visitor
+ * is assumed to have left without seeing the hub's answer. */
 enum { AT_ONCE_S = 5 };
 
 static bool is_late(const struct application *a)
@@ -27,10 +28,11 @@ static bool is_late(const struct application *a)
            (a->kind == OP_BOOK && a->context->recorded != NULL && !str_equal(a->body.pool, "hub"));
 }
 
-/* ---- keeping each ticket's current terms up to date ---- */
+/* ---- keeping the stored facts of each ticket (state, times, location) up to date ---- */
 
-/* Marks as known the changes that the resident need not be told: those in `quiet`, a reopening, and
- * the cancellation of a visit whose time has already come. */
+/* Records some changes to a request as already known to the resident, so that nobody has to report
+ * them: those in the bit set `quiet`, a reopening, and the removal of an agreed visit whose time
+ * has already come. */
 static void overlook(struct heard *heard, const struct ticket_terms *truth, unsigned quiet,
                      instant now)
 {
@@ -54,8 +56,8 @@ static void follow(struct application *a, const char *ticket, bool is_request)
                      : truth_read_booking(a->store, ticket, &truth))) {
         return;
     }
-    /* The ticket is older than these records, so the resident is assumed to know its current
-     * terms. */
+    /* Nothing is recorded of what the resident was told, because the ticket predates such records.
+     * Assume that the resident knows the ticket's current state and times. */
     if (!is_recorded) {
         heard_begin(a->store, ticket, &truth, &truth, now);
         return;
@@ -69,8 +71,9 @@ static void follow(struct application *a, const char *ticket, bool is_request)
     }
 }
 
-/* Returns whether the booking was changed at the time of this op. A waiting party that gets smaller
- * can be promoted at once, and then sees the promotion in the result of its change. */
+/* Returns whether the booking was changed in the same second as this operation. A party on the
+ * waiting list that reduces its size can get a place at once, and sees that on the screen, so the
+ * caller need not have it notified. */
 static bool has_just_rebooked(struct application *a, const char *ticket)
 {
     return db_int(a->store->db, 0,
@@ -79,8 +82,9 @@ static bool has_just_rebooked(struct application *a, const char *ticket)
                   "si", ticket, a->judged_at) != 0;
 }
 
-/* Updates the terms of each ticket that got an event from this op. The next turn is included,
- * because the requests of a wall posting are closed in it (features/wall/course.c). */
+/* Updates the stored state, times and location of each ticket whose history got an event from this
+ * operation. The next history position, `turn + 1`, is included because an operation on a public
+ * wall posting closes the linked requests there (features/wall/course.c). */
 static void follow_events(struct application *a)
 {
     struct arena arena = {0};
@@ -100,10 +104,11 @@ static void follow_events(struct application *a)
     arena_fini(&arena);
 }
 
-/* ---- new slips ---- */
+/* ---- new and changed bookings ---- */
 
-/* Records the terms that the resident saw when booking, and the true ones. They can differ, because
- * an offline kiosk assigns no time slot and may show an old timetable. */
+/* For a new booking, records both the state, time and location that the resident was shown and the
+ * true ones, so that any difference is reported to the resident. They can differ because an offline
+ * kiosk assigns no time slot and may show an old timetable. */
 static void begin_booking(struct application *a)
 {
     struct ticket_terms truth = {.state = TERMS_GONE};
@@ -128,9 +133,10 @@ static void begin_booking(struct application *a)
     heard_begin(a->store, a->body.ticket, is_moot ? &truth : &read, &truth, now);
 }
 
-/* Records that the resident saw the changed booking. If its start is the same and the op came late
- * or the session is cancelled, only the true terms are updated: a restored hub may get the op again
- * after later changes. */
+/* After a resident changes a booking, records that the resident saw its new details. If the start
+ * is unchanged and the operation arrived late or the session is cancelled, only the true details
+ * are updated: a restored hub may be getting the operation again, after changes that the resident
+ * has not seen. */
 static void begin_rebooking(struct application *a)
 {
     struct heard was;
@@ -176,8 +182,8 @@ static void note_call(struct application *a, const char *ticket)
     heard_note_try(a->store, ticket, result, a->judged_at);
 }
 
-/* Records the same call for the resident's other tickets that the member's list showed with this
- * one. */
+/* When a staff member records a phone call about one ticket, records it also for the resident's
+ * other changed tickets that the list of people to notify grouped into the same call. */
 static void note_rest_of_call(struct application *a)
 {
     const char *station = row_text(a->body.json, "to");
@@ -218,17 +224,18 @@ static void note_telling(struct application *a)
     }
 }
 
-/* ---- moves ---- */
+/* ---- operations on an existing ticket ---- */
 
-/* Returns the terms that the ticket's holder knows, from having made this move or having been on
- * the phone with staff. */
+/* Returns the facts of the ticket (TERM_ bits) that the resident must have learnt by performing
+ * this operation, or by speaking with staff about it. The resident needs no notice of these. */
 static unsigned find_terms_shown(const struct application *a)
 {
     if (caller_is_satisfied(a) || str_equal(row_text(a->body.json, "via"), CALLER_VIA)) {
         return TERMS_ALL & ~(unsigned)(a->kind == OP_ADD_WORDS ? TERM_REPLIES : 0);
     }
     switch (a->kind) {
-    /* A visit entered by another system or an outside party was not agreed with the resident. */
+    /* Only a visit that a staff member entered was agreed with the resident. The resident does not
+     * know of one that another system or an outside contractor entered. */
     case OP_AGREE:
         return a->context->member != NULL ? TERM_VISIT | TERM_PASSWORD | TERM_DUE : 0;
     case OP_FOLLOW_UP:
@@ -249,8 +256,10 @@ static void note_move(struct application *a)
     /* A resident who checks in evidently knows the time and the place. */
     if (a->kind == OP_CHECK_IN) {
         heard_record(a->store, ticket, TERMS_ALL & ~(unsigned)TERM_END, a->judged_at);
-        /* An offline kiosk may have shown outdated terms, so a late op proves only the state. */
     } else if (a->kind == OP_ACCEPT) {
+        /* The resident has accepted an offered place. If that reached the hub late, the kiosk was
+         * offline and may have shown an outdated time or location, so only the booking's state
+         * counts as known. */
         heard_record(a->store, ticket, is_late(a) ? TERM_STATE : TERMS_ALL, a->context->arrived_at);
     } else if (shown != 0) {
         heard_record(a->store, ticket, shown, a->context->arrived_at);
@@ -271,9 +280,9 @@ static void note_op(struct application *a)
         heard_begin(a->store, a->body.ticket, &filed, &filed, a->context->arrived_at);
     } else if (a->kind == OP_REBOOK) {
         begin_rebooking(a);
-        /* Assigning a booking its first time slot creates no event, so the terms are updated here.
-         */
     } else if (a->kind == OP_CHANGE && !has_events) {
+        /* Giving a booking its first time slot adds no event to its history, so follow_events would
+         * miss it. Update the booking's stored details here instead. */
         follow(a, row_text(a->body.json, "booking"), false);
     }
     if (has_events) {

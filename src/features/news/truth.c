@@ -9,8 +9,9 @@
 #include "core/store/records/query.h"
 #include "features/booking/change.h"
 
-/* Copies the session's location into `terms`, for a new booking or after a relocation. Merely
- * adding or removing the location's text does not count as a move. */
+/* Copies the session's location into `terms`, but only for a new booking or after the session was
+ * relocated. Otherwise staff who merely fill in or clear the location's text would cause residents
+ * to be told that the session has moved. */
 static void read_place(struct store *store, const char *session, bool is_relocated,
                        struct ticket_terms *terms)
 {
@@ -38,8 +39,9 @@ bool truth_read_booking(struct store *store, const char *ticket, struct ticket_t
                                  .seats = (int32_t)query_int(row, 6)};
     booked.turn_at =
         query_int(row, 5) >= 0 && !is_waiting ? booked.starts_at + query_int(row, 5) : 0;
-    /* A missed or cancelled session leaves the booking's recorded state, time and location
-     * unchanged. */
+    /* Update the booking's state, time and location, or fill them in if none are stored yet
+     * (`starts_at` is 0). If the session was called off or the party did not come, the stored
+     * values are kept. */
     if (terms->starts_at == 0 || (!is_off && status != BOOKING_STATUS_MISSED)) {
         read_place(store, booked.session,
                    str_equal(query_text(row, 7), EVENT_RELOCATED) ||
@@ -51,7 +53,7 @@ bool truth_read_booking(struct store *store, const char *ticket, struct ticket_t
         terms->starts_at = booked.starts_at;
         terms->ends_at = booked.ends_at;
         /* A party that has checked in keeps its time, even if the session is divided into time
-         * slots later. */
+         * slots later. Passing no catalogue makes own_time_find ignore those slots. */
         bool has_come = status == BOOKING_STATUS_CHECKED_IN && terms->comes_at != 0;
         terms->comes_at =
             own_time_find(has_come ? NULL : store_catalogue_locked(store), booked).comes_at;
@@ -108,7 +110,8 @@ bool truth_read_request(struct store *store, const char *ticket, struct ticket_t
         terms->replies = (int32_t)query_int(row, 0);
         terms->passwords = (int32_t)query_int(row, 1);
         bool is_hers = view.status.role == REQUEST_ROLE_RESIDENT && !view.status.is_following;
-        /* The resident reported a hazard in the street, and can see the result there. */
+        /* The request reports a hazard in the street, where the resident can see the result, so a
+         * change of its state need not be reported to the resident. */
         bool can_look = query_int(row, 2) != 0;
         *quiet = (!is_hers || can_look ? TERM_STATE : 0U) |
                  (!is_hers || limit.is_open_ended ? TERM_DUE : 0U);

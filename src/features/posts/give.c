@@ -1,4 +1,5 @@
-/* Hands chosen items of work over to one receiver. */
+/* Lets staff hand chosen items of a colleague's work, such as open requests or residents in their
+ * care, over to another account. */
 #include <jansson.h>
 
 #include "base/str.h"
@@ -10,13 +11,15 @@
 #include "features/requests/notes.h"
 #include "features/wardens/warden.h"
 
-/* The id of a pseudo-receiver, chosen to take work from a warden without giving it to anybody. No
- * account has this id. */
+/* The id of the choice "nobody" in the list of accounts that can receive work. It takes a building
+ * or an elderly resident away from a warden without naming a successor. No real account has this
+ * id. */
 #define NOBODY "no.body"
 
 struct hand_over {
     struct ledger_call *call;
-    /* whose work is handed over; NULL for the station's care files that lack a proper holder */
+    /* The account whose work is handed over. If NULL, the work is the station's care files
+     * (residents who get regular care) that have no suitable staff member in charge. */
     const struct member *whose;
     struct works works;
     struct member *receivers;
@@ -215,7 +218,7 @@ const struct member *posts_ask_receiver(struct ledger_call *call, const struct m
     return ask_receiver(&giving);
 }
 
-/* ---- at a kiosk, which makes one op at a time ---- */
+/* ---- at a kiosk, where items are handed over one at a time ---- */
 
 static void show_receivers(const struct hand_over *giving)
 {
@@ -240,7 +243,8 @@ static void show_rows(const struct hand_over *giving, const struct member *to)
     ledger_title(call,
                  is_nobody(to) ? name_receiver(call, to) : LF(call, MSG_POSTS_GIVE_TO, to->name),
                  LT(call, MSG_POSTS_GIVE_TOUCH));
-    /* Requests are listed first, so the first item tells whether there are any. */
+    /* Show the note about handing over requests only if the list has a request. Requests are sorted
+     * first, so it is enough to test the first item. */
     if (works.all[0].kind == WORK_REQUEST) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_POSTS_GIVE_REQUESTS), NULL);
     }

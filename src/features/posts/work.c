@@ -1,4 +1,5 @@
-/* The work that can be handed over, as a list. */
+/* Lists and shows the work that an account can hand over to another: requests, calls, residents in
+ * its care, and a warden's building. */
 #include <jansson.h>
 
 #include "base/str.h"
@@ -35,15 +36,16 @@ static const char *read_title(struct ledger_call *call, const char *ticket, cons
     return label;
 }
 
-/* SQL for the open requests of the member ?1, and those for which that member owes a call back. */
+/* SQL that selects the open requests assigned to the staff member ?1, and the requests for which
+ * that member still has to call the resident back. */
 #define HELD_REQUESTS                                                                              \
     "SELECT r.op FROM request r WHERE " REQUEST_IS_WITH(                                           \
         "?1") " UNION ALL SELECT r.op FROM request r"                                              \
               " WHERE " MATTER_AWAITS_CALL_BACK " AND " CALL_BACK_HOLDER " = ?1"
 
-/* Appends the holder's requests and owed calls. `former` is set only for a request that was handed
- * over. Calls about confidential requests are skipped: only a manager may take them, and managers
- * see them anyway. */
+/* Appends the open requests of the staff member `holder`, and the calls back that this member owes.
+ * `former` names the previous handler of a request that was handed over. Calls about confidential
+ * requests are skipped: only managers may make them, and they see them anyway. */
 static void add_requests(struct ledger_call *call, const char *holder, size_t most,
                          struct works *out)
 {
@@ -120,8 +122,9 @@ static bool is_listed(const struct ledger_call *call, const struct care_pairing 
                : str_equal(file->steward, whose->id);
 }
 
-/* Appends the day-off calls that the holder makes for colleagues' residents. Calls to the holder's
- * own residents are handed over with their care files. */
+/* Appends the care calls that the staff member `holder` makes on days off to residents in a
+ * colleague's care. Calls to the member's own residents are not listed, because they are handed
+ * over together with those residents' care files. */
 static void add_calls(struct ledger_call *call, const char *holder, size_t most, struct works *out)
 {
     struct care_file file;
@@ -186,8 +189,9 @@ struct works work_list(struct ledger_call *call, const struct member *whose)
     return works;
 }
 
-/* Labels a staff note with its first words, or with its author if those cannot be read. All notes
- * are of one kind, whose name would not tell them apart. */
+/* Labels a request that staff wrote down as a note with its first words, or with its author if the
+ * viewer cannot read the words. Other requests are labelled with their kind, but all notes have the
+ * same kind. */
 static void entitle_note(struct ledger_call *call, struct work *work)
 {
     struct right_matter matter;
@@ -254,8 +258,8 @@ struct outline_part work_make_row(struct ledger_call *call, struct work *work)
         .is_personal = true};
 }
 
-/* Adds a filter by former holder, and returns the matching work. A stand-in uses it to find the
- * work to give back. */
+/* Adds a filter by previous handler to the page, and returns the items of work that match it. A
+ * staff member who stood in for a colleague uses the filter to find the work to give back. */
 static struct works filter_by_former(struct ledger_call *call, struct works works)
 {
     struct ledger_option *options = arena_array(call->arena, works.n + 1, sizeof *options);

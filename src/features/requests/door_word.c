@@ -1,4 +1,6 @@
-/* The hub replaces the passwords for visits (agreed.h) that a closed account could read.
+/* A worker who visits a resident's home says a password at the door (agreed.h). When a staff
+ * account is closed, the hub replaces the passwords that the account could read, with this logged
+ * operation:
  *
  *   door_word  ticket word */
 #include <stdlib.h>
@@ -12,7 +14,8 @@
 #include "core/store/internal.h"
 #include "core/store/ops/submit.h"
 
-/* The key of this job is a ticket. */
+/* The kind of scheduled job that replaces the password for a home visit. The job's key is the
+ * number of the request's ticket. */
 #define DUE_DOOR_WORD "door_word"
 
 static void run_replacement(struct store *store, const struct due_row *due, instant now)
@@ -42,8 +45,9 @@ static void run_replacement(struct store *store, const struct due_row *due, inst
     buf_fini(&body);
 }
 
-/* Schedules a new door password for each open request whose password this member could read. A
- * manager could read all of the station's, and other members those of their own requests. */
+/* Schedules a new door password, which a visiting worker says to the resident, for each open
+ * request whose password the departing member could read. A manager could read all of the station's
+ * passwords, and other members those of the requests that they handled. */
 static void replace_known(struct application *a, const struct member *member)
 {
     struct query *row = db_query(
@@ -61,8 +65,9 @@ static void replace_known(struct application *a, const struct member *member)
     }
 }
 
-/* Schedules new door passwords when an account is closed, and when an offline kiosk later delivers
- * a visit that a closed account agreed. */
+/* Schedules new passwords for home visits when a staff account is closed, so that the former member
+ * cannot use them at a resident's door. The same is done when an offline kiosk later reports a
+ * visit that a closed account arranged. */
 static void after_live_apply(struct application *a)
 {
     struct member member;
@@ -79,8 +84,9 @@ static void decide(struct application *a)
     verdict_set(a, VERDICT_ACCEPTED, REASON_NONE);
 }
 
-/* Stores the new door password. It is replaced even after a past visit, because the next visit
- * would reuse it, but only a coming visit gets an event. */
+/* Stores the request's new password for home visits. It is replaced even after a past visit,
+ * because the next visit would reuse it. A history event, through which the resident is notified,
+ * is added only if the agreed visit is not over yet. */
 static void apply(struct application *a)
 {
     db_run(a->store->db, "UPDATE request SET door_word = ?2 WHERE ticket = ?1 AND door_word <> ''",

@@ -1,8 +1,7 @@
-/* A request that was filed while the hub's clock was ahead would never become overdue. When the
- * clock is set back, each such request gets its dates again.
+/* A request that was filed while the hub's clock was ahead is dated in the future, and would not
+ * become overdue in time. When the clock is set back, this logged operation corrects its dates:
  *
- *   redate   {"ticket": NUMBER, "shift": by how many seconds its past moves back, "due_at": TIME}
- */
+ *   redate   {"ticket": NUMBER, "shift": seconds to move its past times back, "due_at": TIME} */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,16 +13,17 @@
 #include "features/requests/attachments.h"
 
 #define DUE_REDATE "redate"
-/* ?2 is the shift, and ?3 the time of the correction, which no past time may exceed. */
+/* SQL that corrects a time column written while the clock was ahead. A time later than ?3, the time
+ * of the correction, is moved back by ?2 seconds and capped at ?3. */
 #define MOVED_BACK(column)                                                                         \
     column " = CASE WHEN " column " <= ?3 THEN " column " WHEN " column " - ?2 > ?3 THEN ?3"       \
            " ELSE " column " - ?2 END"
 
 enum { AHEAD_S = DAY_S, ROUND_MAX = 100 };
 
-/* Schedules the correction if any request is dated in the future. The shift, stored as the timer's
- * key, assumes that the last op under the wrong clock happened just now. That errs on the late
- * side, so no request is overdue too early. */
+/* After the hub's clock is set back, schedules a job to correct the requests dated in the future.
+ * The job's key is the clock's error in seconds, estimated as if the last operation under the wrong
+ * clock had just happened. That underestimates it, so no request falls due too early. */
 static void plan(struct store *store, const char *kind, instant now)
 {
     char shift[CONTENT_ID_SIZE];
@@ -38,8 +38,9 @@ static void plan(struct store *store, const char *kind, instant now)
     }
 }
 
-/* Returns the request's corrected due time. The original limit is counted anew, because the working
- * days differ. A due time that staff have set since is only moved back by `shift`. */
+/* Returns the due time of a request that was filed while the clock was `shift` seconds ahead. The
+ * original time limit is counted anew from the corrected filing time, because other working days
+ * follow that date. A due time that staff have set since is only moved back by `shift`. */
 static instant find_due(struct store *store, struct query *row, int64_t shift, instant now)
 {
     enum { TICKET, FILED_AT, DUE_AT, PROMISED_AT, STATION, KIND, URGENCY, FORMER };

@@ -25,7 +25,8 @@
 #include "lib/messaging/variable.h"
 
 enum {
-    /* A request is reported as late only after this delay, in which staff can record their work. */
+    /* The resident is told that a request is late only this long after its deadline, so that staff
+     * who finished on time can still record their work. */
     LATE_S = HOUR_S,
     VALUES_MAX = 4,
 };
@@ -47,10 +48,10 @@ struct gathering {
     const struct news *first;
 };
 
-/* One ticket of the slip. */
+/* The ticket (a request, booking or loan) that a message to a resident is about. */
 struct subject {
     const char *ticket, *station;
-    const char *what; /* "" if a message must not say what it is about */
+    const char *what; /* its name in messages, or "" if messages must not reveal it */
     int64_t op;
 };
 
@@ -101,9 +102,9 @@ static const char *write_variables(struct arena *arena, enum news_kind kind,
     return kept;
 }
 
-/* Adds a message to the gathered news, unless it is already useless. The template gets the ticket's
- * subject, and as many of the three values as it has further variables. On entry, `news.names` has
- * the terms that this message omits; they are subtracted from the template's terms. */
+/* Adds a message for the resident to the list in `g`, unless it has expired. The template's
+ * variables are filled with `subject->what` and then `first` to `third`. On entry, `news.names` has
+ * the facts (TERM_ bits) that this message omits; the stored copy has those that it states. */
 static void add_news(struct gathering *g, const struct subject *subject, struct news news,
                      const char *first, const char *second, const char *third)
 {
@@ -129,7 +130,8 @@ static const char *make_key(const struct gathering *g, const char *event, const 
 
 /* ---- requests ---- */
 
-/* When the ticket last had an event of this kind; 0 if it had none. */
+/* Returns the time of the latest event of this kind in the ticket's history, or 0 if there is
+ * none. */
 static instant last_event_at(const struct gathering *g, const char *ticket, const char *kind)
 {
     return db_int(g->store->db, 0,
@@ -138,9 +140,10 @@ static instant last_event_at(const struct gathering *g, const char *ticket, cons
                   "ss", ticket, kind);
 }
 
-/* The latest event of one kind on a request. `turn` orders events of the same second. */
+/* The latest event of one kind in a request's history. `turn` is the event's position in the log,
+ * which orders events that happened in the same second. */
 struct step {
-    int64_t turn; /* 0: never */
+    int64_t turn; /* 0 if the request has had no such event */
     instant at;
 };
 
@@ -151,14 +154,15 @@ struct asked {
     const struct request_wording *wording;
     bool promises_arrival, has_kept_promise;
     struct heard heard;
-    /* `from` and `until` are the times of the currently agreed visit. */
+    /* `due_at` is the request's deadline. `from` and `until` are the start and end of the visit
+     * agreed with the resident, or 0 if there is none. */
     instant due_at, from, until;
     struct step taken, agreed, delayed, passed, closed, on_wall;
 };
 
-/* Returns whether this event means that somebody has taken the request: an outside party accepted
- * it, or a staff member passed it on. Automatic forwarding does not count, as nobody has seen the
- * request yet. */
+/* Returns whether this history event means that a person has taken on the request: an outside
+ * contractor accepted it, or a staff member passed it to one. Automatic forwarding does not count,
+ * as nobody has seen the request yet. */
 static bool begins_job(const struct gathering *g, const struct asked *r, const char *kind,
                        instant at)
 {
@@ -170,8 +174,9 @@ static bool begins_job(const struct gathering *g, const struct asked *r, const c
                 "si", r->subject.ticket, at) != 0);
 }
 
-/* Returns whether this event leaves the request without a handler. That is so after a transfer, and
- * when the leading request of a merged group is withdrawn and its job ends. */
+/* Returns whether this history event leaves the request without a handler. That is so after a
+ * transfer. It is also so when duplicates were merged, the main request is withdrawn, and the same
+ * operation ends an outside contractor's job on it. */
 static bool loses_handler(const struct gathering *g, const char *kind, int64_t turn)
 {
     return str_equal(kind, "transfer") ||
@@ -197,8 +202,8 @@ static void read_steps(const struct gathering *g, struct asked *r)
         } else if (str_equal(kind, "delay")) {
             r->delayed = step;
         } else if (loses_handler(g, kind, step.turn) && r->taken.turn > r->passed.turn) {
-            /* A transfer of an untaken request is ignored, as it changes nothing for the
-             * resident. */
+            /* A transfer is recorded only if somebody had taken on the request since the last one.
+             * Otherwise it changes nothing for the resident, and needs no message. */
             r->passed = step;
         } else if (str_equal(kind, "done") || str_equal(kind, "refuse")) {
             r->closed = step;
@@ -208,8 +213,9 @@ static void read_steps(const struct gathering *g, struct asked *r)
     }
 }
 
-/* Returns the time of the event in the last message of this kind that may have reached the
- * resident, or 0 if there is none. */
+/* Among the messages about an `event` (such as "taken") of this request that may have reached the
+ * resident, returns the time of the latest event reported. Returns 0 if there is no such
+ * message. */
 static instant last_told_at(const struct gathering *g, const struct asked *r, const char *event)
 {
     return db_int(g->store->db, 0,
@@ -228,8 +234,8 @@ static struct news news_of(const struct gathering *g, const struct asked *r, enu
                          .useful_until = INT64_MAX};
 }
 
-/* Returns whether the resident's last message before the latest transfer said that somebody had
- * taken the request. */
+/* Returns whether the last message that the resident got before the request's latest transfer said
+ * that a handler had taken it on or agreed a visit. Only then is the transfer worth a message. */
 static bool believes_it_is_taken(const struct gathering *g, const struct asked *r)
 {
     instant taken_at = last_told_at(g, r, "taken"), agreed_at = last_told_at(g, r, "agreed");
@@ -238,8 +244,9 @@ static bool believes_it_is_taken(const struct gathering *g, const struct asked *
     return held_at != 0 && (passed_at <= held_at || passed_at == r->passed.at);
 }
 
-/* Returns the message about the agreed visit. After a transfer, the message is sent anew only if
- * the resident was told of that transfer. */
+/* Returns the message that tells the resident of an agreed home visit. If the resident was told
+ * afterwards that the request had been transferred, the message gets a later time and so a new key,
+ * which makes it be sent again to confirm the visit. */
 static struct news news_of_visit(const struct gathering *g, const struct asked *r)
 {
     bool is_renewed = last_told_at(g, r, "passed") >= r->agreed.at &&
@@ -251,8 +258,9 @@ static struct news news_of_visit(const struct gathering *g, const struct asked *
     return news;
 }
 
-/* Returns the message for an open request; its `happened_at` is 0 if there is none. A message that
- * a visit is cancelled replaces the one about the transfer or delay that caused it. */
+/* Returns the message that tells the resident how an open request is progressing, with
+ * `happened_at` 0 if there is nothing to tell. If a transfer or delay has cancelled a visit, the
+ * message reports the cancelled visit instead of its cause. */
 static struct news news_of_open(const struct gathering *g, const struct asked *r)
 {
     const struct ticket_terms *known = &r->heard.known;
@@ -283,13 +291,14 @@ static struct news news_of_open(const struct gathering *g, const struct asked *r
     return news;
 }
 
-/* Adds the message that a request is late. An agreed visit is late if work has not begun by its
- * end, and anything else at its due time. */
+/* Adds the message that tells the resident that a request is late. A request with an agreed visit
+ * is late if work has not begun by the visit's end, and any other request at its due time. */
 static void gather_lateness(struct gathering *g, const struct asked *r)
 {
     bool has_come = r->has_kept_promise || (r->promises_arrival && r->limit.came_at != 0);
     instant at = r->from != 0 && r->status.state == REQUEST_TAKEN ? r->until : r->due_at;
-    /* No such message is sent if somebody took the request after it became late. */
+    /* The message is left out if a handler took on the request only after the time for sending it,
+     * or if the request is confidential (`what` is empty). */
     if (at != 0 && !has_come && r->taken.at < at + LATE_S && r->subject.what[0] != '\0') {
         add_news(g, &r->subject, news_of(g, r, NEWS_REQUEST_LATE, "late", at + LATE_S), "", "", "");
     }
@@ -327,9 +336,10 @@ static bool read_request(const struct gathering *g, struct asked *r)
     return true;
 }
 
-/* Adapts the message to requests on a public wall, such as offers of donations, and returns it. A
- * later step on the wall replaces the message. Kinds that are not rated get general wording on
- * closing, and so do visits for a claim. Kinds without a time limit get no other messages. */
+/* Adapts a resident's message to special kinds of request. A later update on the request's public
+ * wall posting replaces the message. Closing a request that is never rated, or a visit by a helper
+ * who took on a posted wish, gets the general "there is news" template. Requests without a time
+ * limit get only the wall's updates. */
 static struct news reword(const struct gathering *g, const struct asked *r, struct news news)
 {
     bool is_closing = news.kind == NEWS_REQUEST_DONE || news.kind == NEWS_REQUEST_REFUSED ||
@@ -347,8 +357,9 @@ static struct news reword(const struct gathering *g, const struct asked *r, stru
     return r->wording->is_untimed ? (struct news){.happened_at = 0} : news;
 }
 
-/* Adds a neutral message after a reply, a new door password or a change of kind. SMS providers send
- * only registered templates, so the message says only that there is something to read. */
+/* Adds a message for the resident after staff reply to a request, replace the password for a home
+ * visit, or change the request's kind. SMS providers send only registered templates, so the message
+ * says only that there is something to read. */
 static void gather_reply(struct gathering *g, const struct asked *r)
 {
     const char *ticket = r->subject.ticket;
@@ -402,8 +413,9 @@ struct booked {
     bool is_offered, awaits_visit;
 };
 
-/* Returns whether a message about an earlier change may have reached the resident since the
- * booking's details were last recorded as seen. */
+/* Returns whether a message about an earlier change to the booking may have reached the resident
+ * since the resident last saw its details. If so, the caller sends another even when the booking is
+ * back to those details. */
 static bool may_have_heard(const struct gathering *g, const struct heard *heard)
 {
     return db_int(g->store->db, 0,
@@ -413,8 +425,9 @@ static bool may_have_heard(const struct gathering *g, const struct heard *heard)
                   "ssii", NEWS_TOPIC, g->slip, heard->changed_at, heard->shown_at) != 0;
 }
 
-/* Returns whether several dates of the slip changed at this same moment. Dates that are already
- * dealt with count too, so that the answer does not change later. */
+/* Returns whether several of the dates that the resident booked together changed at `changed_at`,
+ * in which case one message covers them all. Dates that the resident has been told about count too,
+ * so that the result stays the same when a queued message is checked again. */
 static bool has_changed_with_others(const struct gathering *g, instant changed_at)
 {
     return db_int(g->store->db, 0,
@@ -423,9 +436,9 @@ static bool has_changed_with_others(const struct gathering *g, instant changed_a
                   "si", g->slip, changed_at) > 1;
 }
 
-/* Returns the template for a changed booking. The templates about time and room apply only to a
- * party that has a seat and a time. If the station has no template for a new end, the message tells
- * only the new start, and staff tell the end. */
+/* Returns the message template for a changed booking. Templates that give a time or room are used
+ * only if the party has a seat and a time. If both start and end changed and the station has no
+ * template for a new end, the message gives only the start, and staff must tell the end. */
 static enum news_kind choose_template(const struct gathering *g, const struct booked *b)
 {
     const struct ticket_terms *known = &b->heard.known, *truth = &b->heard.truth;
@@ -471,7 +484,8 @@ static void gather_change(struct gathering *g, const struct booked *b)
     instant known_at = known->comes_at != 0 ? known->comes_at : known->starts_at;
     instant shown = news.kind == NEWS_SESSION_OFF ? known_at : truth->comes_at;
     if (news.kind == NEWS_PLACE_GIVEN || news.kind == NEWS_PLACE_OFFERED) {
-        /* After that time, the message would offer a place that is in the past. */
+        /* A message that gives or offers a place from the waiting list expires when the party would
+         * have to arrive, since the place is of no use afterwards. */
         news.useful_until = shown;
     }
     if (has_changed_with_others(g, heard->changed_at)) {
@@ -489,8 +503,9 @@ static void gather_change(struct gathering *g, const struct booked *b)
     }
 }
 
-/* Adds the reminder for the eve of a session, unless the booking was made or changed on that day or
- * later. */
+/* Adds the reminder that a resident gets on the day before a booked session. There is none if the
+ * booking was made or changed on that day or later, since the resident has only just heard of
+ * it. */
 static void gather_reminder(struct gathering *g, const struct booked *b)
 {
     const struct ticket_terms *truth = &b->heard.truth;
@@ -506,8 +521,9 @@ static void gather_reminder(struct gathering *g, const struct booked *b)
     }
 }
 
-/* Adds the messages about a booking. A refused booking has no row in the table `booking`, and gets
- * the neutral message. */
+/* Adds the messages about a booking: a lapsed offer of a place, a change, or a reminder. A booking
+ * that the hub refused has no row in the table `booking`, so its event is not named and the
+ * resident gets only the neutral "there is news" message. */
 static void gather_booking(struct gathering *g, struct subject subject)
 {
     struct booked b = {.subject = subject};
@@ -548,8 +564,9 @@ static void gather_booking(struct gathering *g, struct subject subject)
 
 /* ---- loans ---- */
 
-/* Adds the reminder to return a loan. Only items with a code get one, because for uncoded items,
- * such as umbrellas, it is unknown whose is still out. */
+/* Adds the reminder to return a borrowed item. Only items with a code of their own (`thing`) get
+ * one. Returns of other items, such as umbrellas, cannot be matched to a borrower, so the reminder
+ * might go to a resident who has already brought the item back. */
 static void gather_loan(struct gathering *g, struct subject subject)
 {
     enum { FRESH_LOAN_S = 30 * MINUTE_S };

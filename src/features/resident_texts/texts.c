@@ -1,6 +1,6 @@
-/* Sends text messages and calls to residents. Any change to a ticket schedules a job for its slip.
- * The job queues the slip's news, records delivered news as told, and schedules itself for the next
- * reminder. */
+/* Sends text messages and automated calls to residents. Any change to a ticket schedules a job for
+ * its slip (the tickets that were issued together). The job queues the messages, records sent ones
+ * as told to the resident, and schedules itself again for the next reminder. */
 #include <inttypes.h>
 
 #include "base/str.h"
@@ -18,7 +18,8 @@
 #define DUE_SLIP "resident_text"
 #define DUE_EVERY_SLIP "resident_texts"
 
-/* News is stale at this time of the day after it could first have been sent. */
+/* An unsent message to a resident expires at this time of day (10:00), on the day after it could
+ * first have been sent. */
 enum { STALE_S = 10 * HOUR_S };
 
 static bool has_provider(struct store *store)
@@ -32,12 +33,13 @@ static void delete_job(struct store *store, const struct due_row *due)
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
 }
 
-/* ---- the job of a slip ---- */
+/* ---- the job that queues the messages for one slip (tickets issued together) ---- */
 
 static void queue(struct store *store, const char *slip, const struct news *news, instant now)
 {
-    /* Staff do not phone about a cancelled visit, so its message stays valid a day longer, to
-     * outlast a 24-hour sending limit. */
+    /* The message about a cancelled home visit expires a day later than others, so that it outlasts
+     * a provider's 24-hour sending limit. Staff do not phone about such a cancellation, so the
+     * resident would otherwise not be told. */
     int days = news->kind == NEWS_VISIT_OFF ? 2 : 1;
     instant stale_at =
         instant_of_day(day_of_instant(news_daytime_from(news->happened_at)) + days, STALE_S);
@@ -51,8 +53,9 @@ static void queue(struct store *store, const char *slip, const struct news *news
         .happened_at = news->happened_at,
         .not_before = news_daytime_from(now),
         .expires_at = stale_at < news->useful_until ? stale_at : news->useful_until};
-    /* Try a text and then a call, and if allowed both again with the neutral template. The station
-     * may have registered only calls, or only an earlier release's templates. */
+    /* Queue the message in the first form that the station can send: as a text, as a call, and
+     * then, if allowed, each with the neutral "there is news" template. The station may have
+     * registered only call templates with its provider, or only those of an earlier release. */
     int tries = message.not_before >= message.expires_at ? 0
                 : news_may_be_neutral(news->kind)        ? 4
                                                          : 2;
@@ -67,8 +70,9 @@ static void queue(struct store *store, const char *slip, const struct news *news
     }
 }
 
-/* Records the news as told once the provider has accepted its text message. Calls do not count. Nor
- * does a text sent before the holder last saw or heard the ticket's terms. */
+/* Records that the resident has been told of a ticket's change, once the provider has accepted the
+ * text message about it. Automated calls do not count. Nor does a text that was sent before the
+ * resident last saw or was told the ticket's details. */
 static void tick_off(struct store *store, const struct news *news, struct arena *arena, instant now)
 {
     struct heard heard;
@@ -87,8 +91,9 @@ static void tick_off(struct store *store, const struct news *news, struct arena 
     }
 }
 
-/* Marks the change as untold again, but only if the text message about it is the last thing that
- * the resident was told. */
+/* Undoes the record that the resident was told of the ticket's change at `changed_at`, because the
+ * text message did not arrive. Does nothing if the resident has seen or been told the ticket's
+ * details since that text. */
 static void take_back(struct store *store, const char *ticket, instant changed_at,
                       struct arena *arena, instant now)
 {
@@ -103,8 +108,9 @@ static void take_back(struct store *store, const char *ticket, instant changed_a
     }
 }
 
-/* Marks as untold the slip's news whose text messages were not delivered, or went to a number that
- * staff have since corrected. */
+/* Finds the text messages for the tickets on this slip that were not delivered, or went to a number
+ * that staff have since corrected. The changes that they reported are marked as not yet told to the
+ * resident. */
 static void take_back_undelivered(struct store *store, const char *slip, instant now)
 {
     struct arena arena = {0};
@@ -123,7 +129,9 @@ static void take_back_undelivered(struct store *store, const char *slip, instant
     arena_fini(&arena);
 }
 
-/* Queues the news that happened after `since`, and sets the job for what is still to come. */
+/* Queues the resident's messages about events after `since` for the tickets on this slip. If a
+ * message, such as a reminder, is not due yet, schedules the slip's job for the earliest such
+ * time. */
 static void attend_slip(struct store *store, const char *slip, instant since, instant now)
 {
     struct arena arena = {0};
@@ -173,8 +181,9 @@ static void run_every_slip(struct store *store, const struct due_row *due, insta
 
 /* ---- hooks ---- */
 
-/* Schedules the job of each slip that the op touched. The next turn is included, because the
- * requests of a wall posting are closed in it (features/wall/course.c). */
+/* Schedules the job that queues residents' messages for each ticket that this operation touched.
+ * The next history position, `turn + 1`, is included because an operation on a public wall posting
+ * closes the linked requests there (features/wall/course.c). */
 static void heard(struct application *a)
 {
     if (!has_provider(a->store)) {
@@ -207,8 +216,9 @@ static void notified(struct store *store, const char *topic, const char *ref, in
 
 static void channels_changed(struct store *store, instant now)
 {
-    /* This hook also runs whenever a channel fails, so all slips are visited only when the first
-     * provider is added. */
+    /* When the first message provider is added, schedule reminders for all existing bookings and
+     * loans. This hook also runs whenever a channel fails, so META_IS_ON remembers that the costly
+     * scan has been done. */
     bool is_on = has_provider(store);
     if (is_on && store_meta_int(store, META_IS_ON, 0) == 0) {
         due_set(store, DUE_EVERY_SLIP, "", now);
@@ -216,10 +226,10 @@ static void channels_changed(struct store *store, instant now)
     store_meta_int_set(store, META_IS_ON, is_on);
 }
 
-/* ---- the last look before sending ---- */
+/* ---- checking a queued message just before it is sent ---- */
 
-/* Returns the current news that matches the queued message, or NULL if the message is no longer
- * true. */
+/* Works out afresh which messages the resident should get, and returns the one that matches the
+ * queued message under review. Returns NULL if the queued message is no longer true. */
 static const struct news *find_news(struct store *store, const struct message_review *review)
 {
     bool is_neutral =
@@ -250,7 +260,9 @@ static const char *find_obstacle(const struct message_review *review, const stru
         return "confidential";
     }
     if (choice[0] != '\0' && !str_equal(choice, "family")) {
-        return "other_way"; /* a neighbour, or a way that a later kiosk offers */
+        /* The resident chose to be told by a neighbour, or in a way that only a newer kiosk release
+         * knows. */
+        return "other_way";
     }
     return phone_is_national(dialled) ? NULL : "not_dialable";
 }
@@ -262,7 +274,9 @@ static void review_way(struct store *store, const struct news *news, struct mess
     char *dialled = arena_alloc(review->arena, PHONE_SIZE);
     if (sealed_read(store, review->keys, review->envelope_op, names, 2, review->arena, values) !=
         SEALED_OPENED) {
-        return; /* The outbox will also fail to decrypt the number, and then waits or gives up. */
+        /* The phone number cannot be decrypted. Leave the message to the outbox's sender, which
+         * will fail to decrypt it too, and then waits or gives up. */
+        return;
     }
     review->has_decrypted = true;
     review->code = phone_dial(values[0], dialled) ? find_obstacle(review, news, values[1], dialled)
@@ -291,8 +305,8 @@ static void review_message(struct store *store, struct message_review *review)
     }
 }
 
-/* After the clock is set back, schedules all reminders again. They were dropped while the wrong
- * clock made their bookings seem over. */
+/* After the hub's clock is set back, schedules all reminders to residents again. They were dropped
+ * while the clock was ahead, because their bookings seemed to be over. */
 static void reset_reminders(struct store *store, const char *kind, instant now)
 {
     due_run_by(store, kind, now);

@@ -10,9 +10,9 @@
 #include "features/riders/card.h"
 #include "features/riders/card_errands.h"
 
-/* Returns whether the ticket may be linked to a resident's card. Anonymous, erased and confidential
- * tickets and children's bookings may not. Nor may complaints about staff, which the accused member
- * could link to a card of their own. */
+/* Returns whether the ticket may be linked to a resident's card, whose owner can then see it.
+ * Anonymous, erased and confidential tickets and children's bookings may not be linked. Nor may
+ * complaints about staff, which the accused member could link to a card of their own. */
 bool card_link_is_offered(struct store *store, const char *ticket)
 {
     struct query *row = db_query(
@@ -34,10 +34,11 @@ bool card_link_is_offered(struct store *store, const char *ticket)
     return is_offered;
 }
 
-/* ---- the op ---- */
+/* ---- the logged operation ---- */
 
-/* Judges the op that links a ticket to a card. The member needs no right to the ticket, because a
- * card reveals no more than the lists that every member sees. */
+/* Accepts or refuses the operation with which staff link a ticket to a resident's card. The staff
+ * member's rights to that ticket are not checked, because a card shows no more of a ticket than the
+ * lists that all staff can see. */
 static void decide(struct application *a)
 {
     struct member member;
@@ -60,8 +61,9 @@ static void apply(struct application *a)
 
 /* ---- the page ---- */
 
-/* Adds the field for a card's code, and writes the card's id into `id`. The field gets an error if
- * the code is bad or the card cannot list this ticket. */
+/* Adds the form field for the code on a resident's card, and writes the typed card's id into `id`.
+ * The field gets an error if the code is malformed, the card is not valid, or the ticket is a
+ * booking and the card cannot list bookings. */
 static void ask_card(struct ledger_call *call, bool is_booking, char id[CARD_ID_SIZE])
 {
     struct code code;
@@ -117,7 +119,8 @@ static bool show(struct ledger_call *call)
     return true;
 }
 
-/* Adds nothing to the menu, because the page is reached only from a ticket. */
+/* Adds no entry to the staff menu, because the page that links a ticket to a card is reached only
+ * from that ticket's own page. */
 static void offer(struct ledger_call *call)
 {
     (void)call;

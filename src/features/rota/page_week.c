@@ -35,8 +35,8 @@ static const char *say_names(struct ledger_call *call, const struct week_cell *c
     return text_join(call->arena, call->lang, names, cell->n);
 }
 
-/* Returns the names that the rota had for this shift when it ended, or "" if it had none or that is
- * unknown. */
+/* Returns the names of the staff who were on a past shift, according to the version of the rota in
+ * force when the shift ended. Returns "" if nobody was, or if that version is not available. */
 static const char *say_past_names(struct ledger_call *call, struct week_cell cell)
 {
     const struct duty *duties[WEEK_CELL_DUTIES_MAX];
@@ -57,7 +57,8 @@ static const char *say_past_names(struct ledger_call *call, struct week_cell cel
     return say_names(call, &cell);
 }
 
-/* Returns the table cell for a staffed shift, without the people whom a closure keeps away. */
+/* Returns the cell of the weekly rota table for a staffed shift. People whose shift is cancelled by
+ * a closure of the station are left out. */
 static struct outline_part describe_manned(struct ledger_call *call, const struct week_row *row,
                                            struct week_cell cell)
 {
@@ -155,8 +156,8 @@ static struct opening_day find_hours(const struct ledger_call *call, const struc
     return hours;
 }
 
-/* Adds the calendar's row of opening hours, which only browsers show. Each day links to its closure
- * page. */
+/* Adds the row with each day's opening hours to the weekly rota table. For staff who may edit the
+ * rota, a day's cell links to the page for closing the station on that day. */
 static void put_door(struct ledger_call *call, const struct station *station, day_number monday)
 {
     ledger_add(call,
@@ -229,7 +230,8 @@ static void put_table(struct ledger_call *call, const struct station *station,
     }
 }
 
-/* Returns the cell's lines on paper, each after a line break. */
+/* Returns the lines for one shift in the printed weekly rota, each preceded by a newline. Returns
+ * "" for a shift that is not printed, such as a past or closed one. */
 static const char *print_cell(struct ledger_call *call, const struct week_row *row,
                               const struct week_cell *cell)
 {
@@ -320,7 +322,8 @@ static const char *say_repeated(struct ledger_call *call, day_number monday)
 static void put_tools(struct ledger_call *call, day_number monday)
 {
     day_number today = day_of_instant(call->now);
-    /* The previous week is still offered on Monday, because Sunday's night shift lasts into it. */
+    /* Show the "previous week" button if that week's rota can still be looked up, or if the week is
+     * not over. It is not over on the next Monday, because Sunday's night shift lasts into it. */
     if (monday >= today || (monday > today - ROTA_KEPT_DAYS &&
                             rota_recall(call, instant_of_day(monday, 0) - 1) != NULL)) {
         ledger_tool(call, "rota.before", "back", MSG_ROTA_BEFORE, rota_path(call, monday - 1));
@@ -393,7 +396,7 @@ static bool show_usual(struct ledger_call *call, day_number day)
     return week_is_dated(call->catalogue, call->station, day);
 }
 
-/* ---- the ledger ---- */
+/* ---- routing and menu entries ---- */
 
 static bool show_change(struct ledger_call *call, const struct week *week, day_number day)
 {
@@ -432,8 +435,8 @@ static bool show(struct ledger_call *call)
     if (day < today - ROTA_KEPT_DAYS || day > today + DAYS_AHEAD + WEEK_DAYS) {
         return false;
     }
-    /* A past week is shown with the rota as it was then. It counts as past only after the next
-     * Monday, when its last shift ends. */
+    /* A past week is shown with the rota as it was then. A week counts as past only from the next
+     * Tuesday, because its Sunday night shift ends on Monday. */
     day_number next_monday = day - (day_number)weekday_of_day(day) + WEEK_DAYS;
     const struct catalogue *then =
         next_monday < today ? rota_recall(call, instant_of_day(next_monday, 0) - 1) : NULL;

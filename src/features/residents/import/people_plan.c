@@ -1,8 +1,8 @@
-/* A listed person is the resident who has that name behind that door. Failing that, it is the
- * resident with that name and the same date of birth or phone number, who has moved, or the
- * resident behind that door whose name was corrected from this one. The import never guesses
- * between namesakes. A table only adds: an empty cell keeps what is known, classes are added to the
- * existing ones, and a resident who is missing from the table stays. */
+/* Matches the people in an imported spreadsheet with the register of residents. A row matches the
+ * resident with the same name and address. Failing that, it matches one with the same name and
+ * birth date or phone (who has moved), or one at that address whose name was corrected from the
+ * row's. The import never guesses between namesakes, and only adds: an empty cell keeps the stored
+ * value, categories are added to the existing ones, and unlisted residents stay. */
 #include "features/residents/import/people_plan.h"
 
 #include <string.h>
@@ -25,17 +25,17 @@ struct one {
     const struct estate *estate;
     int32_t building;
     struct person_details details;
-    const char *household; /* NULL: not known yet */
+    const char *household; /* the id of the person's household, or NULL if not known yet */
     /* for a person from the file: the last row that lists the person */
     const struct sheet_row *row;
     int name_column;
     const char *doubt;
     const struct person *person; /* set only for a person from the register */
     uint64_t name_hash;
-    bool is_unsure;         /* several people match equally well */
-    bool has_duplicates;    /* those equal matches are registered at the same door */
-    struct one *match;      /* the same person in the register or the file, or NULL */
-    const struct one *twin; /* an earlier row that differs only in its phone number */
+    bool is_unsure;         /* Several other entries match this person equally well. */
+    bool has_duplicates;    /* The equally good matches are registered at one address. */
+    struct one *match;      /* this person's entry on the other side (file or register) */
+    const struct one *twin; /* an earlier row of the sheet with the same name and address */
 };
 
 /* The state of one import. Its hash tables find people by key, so that no row is compared with
@@ -45,11 +45,19 @@ struct planner {
     struct one *file;
     size_t n;
     struct lookup in_file, in_register;
-    struct lookup homes;   /* by door: people whose household a newcomer joins */
-    struct lookup gone;    /* by mark: residents who moved away or died, and were erased */
-    struct lookup merged;  /* the entries that a merge has replaced */
-    struct lookup former;  /* by resident: the marks from before corrections and merges */
-    struct lookup renamed; /* by former mark: a resident who is not erased, or NULL if not kept */
+    /* People by address, to find the household that a new resident joins. */
+    struct lookup homes;
+    /* Erased residents who moved away or died, by the short hashes of their details that are
+     * kept. */
+    struct lookup gone;
+    /* The register's duplicate entries that staff have merged into other entries. */
+    struct lookup merged;
+    /* By resident id, short hashes of the details that the resident had before corrections or
+     * merges. */
+    struct lookup former;
+    /* Residents who are not erased, by the short hash of a former name and building. The item is
+     * NULL if the import did not need to load that resident. */
+    struct lookup renamed;
     struct quick_reader reader;
     const struct op_id *new_households;
     struct arena arena, scratch;
@@ -90,7 +98,8 @@ static void add_identity(struct lookup *lookup, struct one *one)
 static void add_details(struct import *import, struct person_details *to,
                         const struct person_details *more)
 {
-    /* The stored name is kept, as the file may spell it differently. */
+    /* details_add would overwrite the name. Keep the existing one, since the imported row may only
+     * spell it differently. */
     const char *name = to->name;
     details_add(to, more, import->arena);
     to->name = name;
@@ -132,16 +141,17 @@ static bool share(const char *a, const char *b)
     return a[0] != '\0' && str_equal(a, b);
 }
 
-/* Returns whether these are the same person even if the birth dates differ: the name and the door
- * are equal, and there is a room number or a shared phone. */
+/* Returns whether two entries are the same person even if their birth dates differ, as when one
+ * date is a correction. The name and address must be equal, and the address must include a room
+ * number or the phone must be the same. */
 static bool is_corrected(const struct one *a, const struct one *b)
 {
     return is_at_door(a, b) &&
            (a->details.room[0] != '\0' || share(a->details.phone, b->details.phone));
 }
 
-/* Returns whether the two have the same name and building, and no conflicting door or birth date.
- * Either may lack the door. */
+/* Returns whether two entries have the same name and building, and do not conflict in unit, room or
+ * birth date. A missing value conflicts with nothing. */
 static bool is_in_building(const struct one *a, const struct one *b)
 {
     return shares_building(a, b) && person_name_equal(a->details.name, b->details.name) &&
@@ -178,8 +188,9 @@ static const struct likeness {
                   {is_in_building, 0},           {has_moved, 0}};
 enum { LIKENESSES = sizeof likenesses / sizeof likenesses[0] };
 
-/* Returns the best match for `one` among the people who are still unmatched and not from the same
- * sheet. Returns NULL if there is none, or if two are equally likely. */
+/* Returns the person in `among` who passes the test `likeness` and best matches `one`. People who
+ * are already matched or come from the same worksheet are skipped. Returns NULL if there is none,
+ * or if two match equally well, which also sets `one->is_unsure`. */
 static struct one *find_like(struct one *one, const struct lookup *among,
                              const struct likeness *likeness)
 {
@@ -263,8 +274,9 @@ static void tell_twice(const struct one *one, const struct one *first)
         IF(import, MSG_CELL_TWICE, text_number(import->arena, (int64_t)first->row->row + 1)));
 }
 
-/* Adds a listed person to `p->file`. A person who is listed on several sheets is merged into one
- * entry. */
+/* Adds a person from the imported workbook to `p->file`. A person who is listed on several
+ * worksheets is merged into one entry, and one listed twice on a worksheet is reported as a
+ * mistake. */
 static void add_to_file(struct planner *p, struct one one)
 {
     struct import *import = p->import;
@@ -298,8 +310,9 @@ static void add_to_file(struct planner *p, struct one one)
     }
 }
 
-/* Adds all listed people to `p->file`. Those without a room number come last, so that all their
- * possible matches are already there. */
+/* Adds all people from the imported workbook to `p->file`, in two passes. Those without a room
+ * number come second, so that every fuller entry that they could be merged with is already
+ * there. */
 static void merge_listed(struct planner *p, const struct listed_person *listed, size_t n)
 {
     for (size_t k = 0; k < 2 * n && !import_gives_up(p->import); k++) {
@@ -345,8 +358,9 @@ static void add_gone(struct planner *p, struct person *person, uint64_t building
     }
 }
 
-/* Returns whether the resident's entry was corrected without keeping the marks (short hashes) of
- * its first version, as releases before 0.9 did. */
+/* Returns whether the resident's entry was corrected without keeping the short hashes of its first
+ * name and address, as releases before 0.9 did. The import then cannot recognise that resident in
+ * an old spreadsheet. */
 static bool has_lost_marks(const struct planner *p, const struct person *person)
 {
     bool has_first = false;
@@ -358,8 +372,9 @@ static bool has_lost_marks(const struct planner *p, const struct person *person)
                                 person->op, person->id) != 0;
 }
 
-/* Indexes an erased resident who moved away or died, by the marks (short hashes) that were kept. If
- * some marks are lost, the resident is also indexed by building alone. */
+/* Adds an erased resident who moved away or died to `p->gone`, so that an old spreadsheet does not
+ * register that person again. The keys are the short hashes of the details that outlive the
+ * erasure. If some are missing, the building is a key too, so that its new rows get a warning. */
 static void note_gone(struct planner *p, const struct one *one)
 {
     uint64_t building = building_key(one->estate, one->building);
@@ -379,8 +394,9 @@ static void note_gone(struct planner *p, const struct one *one)
     }
 }
 
-/* Keeps a resident of the importer's grids whom the file may mean, or who shares a door with
- * somebody in it. */
+/* Is called for each registered resident. Adds the resident to the import's lookups if a row of the
+ * file may be that person or has the same address. Residents outside the areas (grids) that the
+ * importing staff member may edit are skipped. */
 static void consider(void *ctx, const struct person *person, const struct person_details *details)
 {
     struct planner *p = ctx;
@@ -453,8 +469,9 @@ static bool had_name(const struct planner *p, const struct one *one, const struc
     return had;
 }
 
-/* Returns whether the row may be this resident with a misspelt name. The names differ in one
- * character, or the days of birth are the same. */
+/* Returns whether the imported person `one` may be `resident` with a misspelt name. That is so if
+ * the names differ in one character and the birth dates do not conflict, or if the full birth dates
+ * are equal. */
 static bool may_be_misspelt(const struct planner *p, const struct one *one,
                             const struct one *resident)
 {
@@ -469,7 +486,8 @@ static bool may_be_misspelt(const struct planner *p, const struct one *one,
             str_equal(one->details.born, resident->details.born));
 }
 
-/* Returns a still unmatched resident at the row's door for whom `holds` is true, or NULL. */
+/* Returns a registered resident at the address of the imported person `one` who is not matched with
+ * a row yet and passes the test `holds`, or NULL. */
 static struct one *find_at_door(const struct planner *p, const struct one *one,
                                 bool (*holds)(const struct planner *, const struct one *,
                                               const struct one *))
@@ -494,9 +512,9 @@ static const struct lookup_link *next_renamed(const struct planner *p, const str
                        at);
 }
 
-/* Returns a resident whose former details match the row and who has since moved away or died, or
- * NULL. Former details are kept only as short hashes, which are too unreliable to match a current
- * resident. */
+/* Returns a resident who has moved away or died and whose former name and building match the
+ * imported person `one`, or NULL. Former details are kept only as short hashes, which collide too
+ * often to justify updating a current resident. */
 static struct one *find_ended(const struct planner *p, const struct one *one)
 {
     for (const struct lookup_link *at = NULL; (at = next_renamed(p, one, at)) != NULL;) {
@@ -509,8 +527,9 @@ static struct one *find_ended(const struct planner *p, const struct one *one)
     return NULL;
 }
 
-/* Matches the file's people with the register's. Two rows that differ only in the phone number are
- * reported as a duplicate, unless the register has both people. */
+/* Matches the imported people with registered residents, trying the most reliable tests first. Two
+ * rows that differ only in the phone number are reported as a duplicate, unless the register has
+ * both people with those numbers. */
 static void match(struct planner *p)
 {
     for (size_t i = 0; i < LIKENESSES + 2; i++) {
@@ -547,8 +566,9 @@ static void complete(struct import *import, struct one *one)
     one->household = is_at_door(one, was) ? was->household : NULL;
 }
 
-/* Returns the id of the household at this person's door, creating one if there is none. A resident
- * whom the file lists counts at the file's address, not at the stored one. */
+/* Returns the id of the household at this person's address, creating one if there is none. A
+ * registered resident who is also in the imported file counts as living at the file's address, not
+ * at the stored one. */
 static const char *find_household(struct planner *p, struct one *one)
 {
     uint64_t key = room_key(one, one->details.room);
@@ -612,7 +632,9 @@ static const char *changes_of(struct planner *p, const struct one *one)
     return arena_strdup(p->import->arena, text);
 }
 
-/* Returns the reason why staff should check this row, or NULL if the row only adds information. */
+/* Returns a warning for the import's preview if staff should check this imported person, for
+ * example because of a namesake, a move or a replaced value. Returns NULL if the row only adds
+ * information. */
 static const char *doubt_of(struct planner *p, const struct one *one)
 {
     const struct one *was = one->match;
@@ -647,8 +669,9 @@ static const char *doubt_of(struct planner *p, const struct one *one)
     return NULL;
 }
 
-/* Adds a remark and returns true if the row is a resident who moved away or died, or a duplicate
- * that staff have merged. */
+/* Returns true, and adds a remark to the import's preview, if the imported person is a resident who
+ * moved away or died, or a duplicate that staff have merged. The caller skips such a row, so that
+ * an old spreadsheet does not bring the entry back. */
 static bool tell_if_gone(struct planner *p, const struct one *one)
 {
     struct import *import = p->import;

@@ -4,7 +4,8 @@
 
 enum { EM_STATION = 8 };
 
-/* The stations of one sheet. Their table has a column for each, after their total. */
+/* The stations that share one sheet of the statistics report. The sheet's table has a column for
+ * their total, and then one for each station. */
 struct group {
     const struct key_row **rows;
     size_t n;
@@ -52,8 +53,9 @@ static void begin_sheet(struct making *making, struct group *group, const char *
     }
 }
 
-/* Returns the row's cells for numbers: the total's, and then those of the stations. A single
- * station has only the first. */
+/* Adds a table row with a figure's name and unit, and returns the row's cells for numbers: first
+ * the total, then one for each station. If the group has only one station, there is only one such
+ * cell. */
 static struct paper_cell *add_line(struct making *making, const struct group *group,
                                    const char *name, const char *unit)
 {
@@ -137,16 +139,18 @@ static bool are_alike(const struct making *making, const struct key_row *one,
     return is_alike;
 }
 
-/* The sums of one line over the stations that are counted so far. */
+/* The running total of one line of a report form, over the stations that have been counted so
+ * far. */
 struct line_total {
-    struct paper_cell *cells; /* from add_line; NULL if the line has no figure */
+    struct paper_cell *cells; /* the line's number cells, or NULL if it shows no number */
     struct amount part, whole;
     bool has_gap;
 };
 
-/* Writes one station's numbers into the form's lines, and adds them to the totals. An unknown
- * number makes the total unknown, unless it counts events of a period before the station began. The
- * records are freed after each station, because a year of all stations needs much memory. */
+/* Writes one station's numbers into the lines of a report form, and adds them to the totals. An
+ * unknown number makes the total unknown, unless it counts events in a period before the station's
+ * records begin. Each station gets its own arena, because a year of all stations' records would
+ * need too much memory. */
 static void count_station(struct making *making, const struct group *group, size_t index,
                           struct line_total *lines, size_t n)
 {
