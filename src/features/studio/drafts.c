@@ -16,8 +16,9 @@ static void make_key(const char *first, const char *second, char out[DRAFT_KEY_S
     (void)snprintf(out, DRAFT_KEY_SIZE, "%012llx", (unsigned long long)(hash >> 16));
 }
 
-/* Returns {KEY: edits} of the member's drafts that have edits, the open one last. A draft that was
- * open in this studio is newer than its stored copy. The caller owns the result. */
+/* Returns the staff member's non-empty drafts as {draft key: edits}, with the open draft last.
+ * Drafts kept in memory (`parked`) override their stored copies, which may be older. The caller
+ * owns the result. */
 static json_t *list_own(const struct studio *studio)
 {
     json_t *all = json_object(), *parked;
@@ -73,8 +74,9 @@ static bool changes_only(const struct studio *studio, const json_t *edits,
     return does;
 }
 
-/* Returns whether an error of the open draft names this object. The object must then be edited in
- * the same draft, so that both are published together. */
+/* Returns whether a validation error of the open draft names the content object `thing`. The object
+ * must then be edited in that same draft, so that the fix is published with the change that needs
+ * it. */
 static bool needs_mending(const struct studio *studio, const struct thing *thing)
 {
     const struct content_problems *problems = &studio->problems[LANG_ZH];
@@ -111,7 +113,9 @@ static void find_key(const struct studio *studio, json_t *own, const char *addre
     bool has_own = json_object_get(own, out) != NULL;
     json_object_foreach(own, key, edits)
     {
-        /* Up to release 0.8, a member's only draft had the key "". */
+        /* A new object is edited in the draft that creates it. An existing object without a draft
+         * of its own uses the draft with the key "" (as stored by releases up to 0.8), if that
+         * draft changes nothing else. */
         if (is_new ? creates(edits, thing)
                    : !has_own && key[0] == '\0' && changes_only(studio, edits, thing)) {
             (void)str_copy(out, DRAFT_KEY_SIZE, key);
@@ -220,7 +224,7 @@ void studio_open_draft_by_key(struct studio *studio, const char *key)
     }
 }
 
-/* ---- publishing at once ---- */
+/* ---- publishing a draft without showing the review page ---- */
 
 bool objects_put_checked(struct studio *studio, const json_t *content, enum lang lang)
 {
@@ -243,7 +247,8 @@ static bool is_among(const struct outline_part *warning, struct object_sentences
     return is;
 }
 
-/* Whether the review has this warning even without any change. */
+/* Returns whether the review page, which checks a draft before publishing, shows this warning for
+ * an empty draft too. If so, the draft being published did not cause the warning. */
 static bool is_permanent(const struct studio *studio, const struct outline_part *warning,
                          enum lang lang, struct arena *arena)
 {

@@ -1,5 +1,6 @@
-/* Changes of tiles affect nobody's records, so the editor's page (home_page.c) lists and publishes
- * them itself, without the review page. */
+/* Publishes changes to the tiles of the kiosk's home screen. These changes affect no bookings or
+ * requests, so the home screen editor (home_page.c) publishes them directly, without the review
+ * page that other content changes go through. */
 #include "features/studio/home.h"
 
 #include "base/str.h"
@@ -18,7 +19,8 @@ static const char *describe_change(const struct studio *studio, enum lang lang, 
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit other = edit_at(edits, i);
         if (other.thing.key[0] == '\0' && other.was == NULL) {
-            /* The description names an added tile rather than the tile that was removed for it. */
+            /* This edit adds a tile. The description prefers it to the other edits, such as the
+             * removal of a tile that made room for the new one. */
             edit = other;
         }
     }
@@ -115,7 +117,9 @@ void home_publish_draft(struct doing *doing, const struct studio_deed *deed)
     publish(doing);
 }
 
-/* Returns a studio whose draft is the change just published. It borrows everything from `own`. */
+/* Returns a shallow copy of the editor's state in which the change just published appears as the
+ * unpublished draft, so that code which reads drafts can read that change. The copy owns
+ * nothing. */
 static struct studio view_as_draft(const struct studio *own)
 {
     struct studio view = *own;
@@ -133,8 +137,8 @@ static void repeat_in_season(struct doing *doing, const struct studio_deed *deed
     }
 }
 
-/* Writes offers to repeat the published change on the seasonal home screens. They come after
- * publishing, so that declining needs no click. */
+/* Writes buttons that repeat the change just published on the seasonal versions of the home screen.
+ * They are shown after publishing, so that staff who do not want this can simply ignore them. */
 static void put_season_offers(struct maker *maker)
 {
     const struct studio *own = maker->studio;
@@ -168,7 +172,7 @@ bool home_report(struct studio *studio, enum lang lang)
     return true;
 }
 
-/* ---- the outcome ---- */
+/* ---- showing the result of the last action, with a button to undo it ---- */
 
 void home_put_outcome(struct maker *maker)
 {

@@ -6,7 +6,8 @@
 
 enum { QUOTED_MAX = 120 };
 
-/* If a text becomes too long, the review says so and leads to it. */
+/* Replaces the station's old phone number, address or hours in one object's texts. STEP_LENIENT
+ * accepts the change even if a text becomes too long; the review page then reports that error. */
 static void replace(struct doing *doing, const struct studio_deed *deed)
 {
     struct studio *studio = doing->studio;
@@ -15,7 +16,8 @@ static void replace(struct doing *doing, const struct studio_deed *deed)
     (void)studio_step(studio, after, STEP_LENIENT, doing->lang);
 }
 
-/* Menus are no objects of the editor, but every editor may change their tiles. */
+/* Returns whether the staff member may edit this content object. objects_may_edit_one does not
+ * cover menus of tiles or CONTENT_CHANGE objects, so maker_may decides for those. */
 static bool may_change(const struct maker *maker, const struct thing *object)
 {
     return thing_has_tiles(object) || thing_kind(object) == CONTENT_CHANGE
@@ -47,7 +49,9 @@ static bool is_listed(const struct stale_detail *list, const struct stale_detail
     return list != NULL;
 }
 
-/* Warns of the texts that these waiting edits would bring. The open draft cannot change them. */
+/* Warns of texts in the unpublished edits `waiting` (JSON) that still have the station's old phone
+ * number, address or hours, except those already in `listed`. No fix is offered, because the edits
+ * belong to another draft or to a scheduled publication. */
 static void put_waiting(struct maker *maker, const char *waiting, enum msg state,
                         const struct stale_detail *listed)
 {

@@ -17,8 +17,8 @@
 
 enum { USUAL_WIDTH_PX = 1080, USUAL_HEIGHT_PX = 1920, PICTURE_BYTES_MAX = 4 << 20 };
 
-/* The kinds of content that are not copied to the preview, whose pages do not show them. Staff rows
- * also hold the hashes of badges. */
+/* The kinds of content that are not copied wholesale to the kiosk preview, which does not need
+ * them. Staff entries are also left out because they hold the hashes of staff badges. */
 #define KINDS_LEFT_OUT (KIND(STAFF) | KIND(SUBJECT) | KIND(SOUNDS) | KIND(PICTURE))
 
 struct screen_search {
@@ -85,7 +85,8 @@ static const char *find_hash(const struct preview_request *request, const json_t
     return json_word(copy_object(request->copy, "photo", json_word(object, "photo")), "picture");
 }
 
-/* Returns the picture of the station's last object of this kind that is shown that day, or "". */
+/* Returns the picture hash of the last object of this kind that belongs to the previewed station,
+ * has a photo and is valid on the previewed day. Returns "" if there is none. */
 static const char *find_shown_hash(const struct preview_request *request, const char *kind)
 {
     json_t *all = copy_list(request->copy, kind);
@@ -103,8 +104,9 @@ static const char *find_shown_hash(const struct preview_request *request, const 
     return hash;
 }
 
-/* Writes the pictures for the preview. The preview gets the logo and one more picture, so it shows
- * no other poster than that one. */
+/* Writes the two pictures that the kiosk preview gets: the station's logo and the previewed
+ * object's photo. A preview of the station's look (CONTENT_LOOK) gets a current notice's photo as
+ * the second. */
 static void put_pictures(struct buf *out, const struct preview_request *request,
                          struct store *store, struct arena *arena)
 {
@@ -118,10 +120,10 @@ static void put_pictures(struct buf *out, const struct preview_request *request,
     put_picture(out, str_equal(other, logo) ? "" : other, store, arena);
 }
 
-/* ---- rows of the feed ---- */
+/* ---- the feed: database rows that the hub replicates to kiosks ---- */
 
-/* Overwrites a member's badge and keys with dummy values of the same length. The preview needs only
- * the members' names. */
+/* Overwrites a staff member's badge and keys with dummy values of the same length, so that no
+ * secret reaches the kiosk preview, which needs only the names of staff. */
 static void blank_secrets(json_t *member, size_t number, struct arena *arena)
 {
     static const char *const keys[] = {"badge", "sign_key", "box_key", "salt", "secret"};
@@ -132,8 +134,9 @@ static void blank_secrets(json_t *member, size_t number, struct arena *arena)
     }
 }
 
-/* Returns whether the draft changes the timetable of this timeline row. The published row must then
- * be left out, as it would hide the change. */
+/* Returns whether the previewed draft may change the dates or hours of the object whose published
+ * schedule is in the "timeline" row `key`. The caller then leaves that row out of the preview,
+ * which would otherwise show the published schedule instead of the draft's. */
 static bool is_redrafted(const struct preview_request *request, const char *key,
                          struct store *store)
 {
@@ -152,8 +155,9 @@ static bool is_redrafted(const struct preview_request *request, const char *key,
     return is;
 }
 
-/* Adds the taken time slots of a coming session to its row, under "asked". A real kiosk would ask
- * the hub for them. */
+/* If `row` is a future session of the previewed event, and that event is booked in time slots, adds
+ * the taken slots under "asked". A real kiosk would ask the hub for them, but the preview
+ * cannot. */
 static void add_turns(json_t *row, const struct preview_request *request, struct store *store)
 {
     const json_t *session = json_object_get(row, "b");
@@ -168,7 +172,8 @@ static void add_turns(json_t *row, const struct preview_request *request, struct
     }
 }
 
-/* Writes the rows that a kiosk's public pages read. None of them is about a resident. */
+/* Writes, as a JSON array, the replicated database rows that the kiosk preview needs to draw the
+ * station's public pages. Only tables without residents' records are selected. */
 static void put_feed(struct buf *out, const struct preview_request *request, struct store *store,
                      struct arena *arena)
 {

@@ -11,7 +11,8 @@
 #include "hub/web/station.h"
 #include "service/staff_api/news.h"
 
-/* Where the top bar's search and its button for a phone call lead. */
+/* The paths of the search page and of the form on which staff record a resident's phone call. The
+ * top bar links to both. */
 #define SEARCH_PAGE "/search"
 #define INTAKE_PAGE "/new"
 
@@ -27,7 +28,7 @@ static void put_head(const struct turn *turn, struct html *html, const char *tit
     bool is_in = turn->found == SESSION_IN;
     html_write(html,
                "<!doctype html>\n<html lang=\"%s\"><head><meta charset=\"utf-8\">"
-               /* A browser with two engines is to take the newer one. */
+               /* Chinese dual-engine browsers then use WebKit instead of their IE engine. */
                "<meta name=\"renderer\" content=\"webkit\">"
                "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">"
                "<meta name=\"robots\" content=\"noindex\"><title>%s%s</title>"
@@ -75,16 +76,16 @@ static const char *name_station(const struct html *html, const char *id)
     return station != NULL ? text_in(station->name, html->lang) : "";
 }
 
-/* Returns the link to a page. It names the station, so that switching stations in one browser tab
- * does not affect another. */
+/* Returns the URL of a menu page. If the page is about one station, the URL names that station, so
+ * that switching stations in one browser tab does not affect the links in another tab. */
 static const char *link_page(const struct turn *turn, const struct navigation *navigation,
                              const struct nav_page *page)
 {
     return station_link_page(turn, page->path, navigation->station);
 }
 
-/* Returns the menu for switching stations. Each link leads to the current section's page and not to
- * the open record, which belongs to one station. */
+/* Returns the menu for switching stations. Each link opens the current menu page at the other
+ * station. It never opens the record being viewed, because a record belongs to only one station. */
 static struct markup make_switch(struct html *html, const struct navigation *navigation,
                                  const char *classes)
 {
@@ -116,8 +117,9 @@ static struct markup make_switch(struct html *html, const struct navigation *nav
 
 /* ---- the navigation ---- */
 
-/* Writes one entry of the side menu. Unused entries of the duty group are written but hidden, so
- * that a live update can show them when work arrives. */
+/* Writes one entry of the side menu. An entry for daily work (MSG_WEB_GROUP_DUTY) that the station
+ * does not use is written but hidden, so that the page's live refresh can reveal it if work
+ * arrives. */
 static void put_entry(const struct turn *turn, struct html *html,
                       const struct navigation *navigation, const struct nav_page *page)
 {
@@ -170,8 +172,8 @@ static void put_side(const struct turn *turn, struct html *html,
                html_say(html, MSG_WEB_ALL_PAGES));
 }
 
-/* Returns whether the page gets a tab. Pages that the station does not use get one only while the
- * current page is unused too. */
+/* Returns whether the page gets a tab under the current menu entry. A page for a feature that the
+ * station does not use gets a tab only while the user is viewing such an unused page. */
 static bool has_tab(const struct navigation *navigation, const struct nav_page *page)
 {
     return page->entry == navigation->entry && page->under == NULL &&
@@ -217,7 +219,8 @@ static struct markup make_related(const struct turn *turn, struct html *html,
     return html_cut(html, mark);
 }
 
-/* Returns the menu entry for the last free tab on a phone, after "today" and "requests". */
+/* Returns the menu entry that follows "today" and "requests" in the tab bar on phones: the first
+ * entry of `wanted` that the station uses, or else the emergency entry. */
 static enum nav_entry choose_phone_tab(const struct navigation *navigation)
 {
     static const enum nav_entry wanted[] = {NAV_CARE, NAV_ARRIVALS, NAV_LENDING};
@@ -252,8 +255,8 @@ static void put_phone_tabs(const struct turn *turn, struct html *html,
 
 /* ---- the top bar ---- */
 
-/* Writes the search box. It is posted, because a URL with a resident's name would stay in browser
- * histories and logs. */
+/* Writes the search box. Its form uses POST, because with GET a resident's name would be part of
+ * the URL and stay in browser histories and logs. */
 static void put_search(struct html *html)
 {
     const char *label = html_say(html, MSG_WEB_SEARCH);
@@ -265,8 +268,8 @@ static void put_search(struct html *html)
                markup_icon(html, "search"), label, html_say(html, MSG_FIND_HINT));
 }
 
-/* Returns the menu item for changing the PIN. It is empty except for a manager who is not on a
- * linked phone. */
+/* Returns the menu item for changing the user's own PIN. Only a manager gets the item, and not when
+ * signed in on a phone that is linked to the account. Otherwise the markup is empty. */
 static struct markup make_pin_item(const struct turn *turn, struct html *html)
 {
     if (turn->member.role != MEMBER_HEAD || turn->session == NULL ||
@@ -331,8 +334,8 @@ static void put_top(const struct turn *turn, struct html *html, const struct nav
     html_write(html, "</div>\n");
 }
 
-/* Writes the banner about a fault of the hub, if there is one. Every page has it, because the fault
- * may prevent signing in or opening other pages. */
+/* Writes a banner if the hub has recorded a fault of its own. The banner is shown on each page,
+ * because the fault may keep staff from signing in or reaching the administration pages. */
 static void put_fault(struct html *html)
 {
     enum fault fault = html->store != NULL ? fault_find(store_path(html->store), NULL) : FAULT_NONE;
@@ -343,7 +346,9 @@ static void put_fault(struct html *html)
     }
 }
 
-/* shell/live.js shows this line while the page cannot be refreshed. */
+/* Writes the hidden warning that the page is out of date, which shell/live.js reveals while it
+ * cannot refresh the page. `data-after` tells that script the last logged operation that the page
+ * shows. */
 static void put_stale(struct html *html)
 {
     html_write(html, "<p id=\"stale\" data-live data-after=\"%d\" data-idle=\"%d\">%s</p>\n",
@@ -389,7 +394,8 @@ static void put_inside(const struct turn *turn, struct html *html)
     html->related = make_related(turn, html, &navigation);
 }
 
-/* Writes the HTML head for wardens and viewers, whose pages have no alerts and no script. */
+/* Writes the HTML head for users who are not staff: building wardens, and viewers of statistics.
+ * Their pages show no alerts, so the head loads no script. */
 static void put_plain_head(struct html *html, enum msg title, struct attributes body)
 {
     html_write(html,
@@ -541,7 +547,7 @@ void counter_refuse(struct turn *turn, int status, enum msg msg)
     counter_answer_page(turn->answer, status, html_end(&html));
 }
 
-/* ---- the navigation as a page ---- */
+/* ---- pages that list the menu's links ---- */
 
 static void put_pages(const struct turn *turn, struct html *html,
                       const struct navigation *navigation, enum nav_entry entry, bool are_in_menu)

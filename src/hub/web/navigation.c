@@ -64,15 +64,17 @@ static bool may_administer(const struct turn *turn)
 #define REGISTER COUNTER_LEDGER "/people"
 #define SETTINGS "/settings"
 
-/* The pages that have their own handlers, as opposed to the ledgers (pages generated from data).
- * Within a menu entry they come before the ledgers, in this order. In NAV_EMERGENCY and
- * NAV_RESIDENTS they come last, so that those entries open the alarms and the register. */
+/* The menu's pages that have their own handlers, as opposed to the ledgers (pages generated from
+ * data). Within a menu entry they come before the ledgers, in this order. In NAV_EMERGENCY and
+ * NAV_RESIDENTS they come last, because an entry opens its first page, and those two should open
+ * the ledgers of alarms and of residents. */
 static const struct {
     enum nav_entry entry;
     enum msg label;
     const char *path;
-    bool (*may_open)(const struct turn *turn); /* NULL: everybody may */
-    /* Flags of enum usage, of which the station must use one. 0: the page is always in use. */
+    bool (*may_open)(const struct turn *turn); /* NULL if all staff may open the page */
+    /* Features (enum usage). The page counts as used if the station uses one of them, or if this is
+     * 0. */
     unsigned needs;
     /* The path of the page that links to this one, or NULL if this page has its own tab. */
     const char *under;
@@ -107,10 +109,11 @@ static const struct {
 static const struct {
     const char *word;
     enum nav_entry entry;
-    /* Flags of enum usage, of which the station must use one, or 0. Most ledgers check this
-     * themselves. */
+    /* Features (enum usage). The page counts as used if the station uses one of them, or if this is
+     * 0. Most rows have 0, because their pages are offered only to stations that need them. */
     unsigned needs;
-    /* The path of the page that links here, "" for the entry's first page, or NULL for a tab. */
+    /* The path of the page that links to this page, or "" if the menu entry's first page does. NULL
+     * means that this page has its own tab. */
     const char *under;
 } ledgers[] = {
     {"check-ins", NAV_ARRIVALS, USES_CHECK_INS, NULL},
@@ -154,7 +157,8 @@ static const struct {
     {NULL, NAV_FIGURES, 0, NULL},
 };
 
-/* Menu entries without a main page. If such an entry has several pages, it opens a list of them. */
+/* Menu entries that have no main page. If one of them has several pages, clicking it opens a list
+ * of those pages at `path`. */
 static const struct {
     enum nav_entry entry;
     enum msg label;
@@ -208,8 +212,8 @@ static struct ledger_page list_ledgers(const struct turn *turn)
                                  .member = &turn->member,
                                  .now = env->wall(env->ctx),
                                  .lang = turn->lang};
-    /* Some ledgers are offered only to browsers, which they recognise by a non-NULL
-     * ledger_memory. */
+    /* Kiosks and browsers share the ledgers (pages generated from data), but some are for browsers
+     * only. A non-NULL ledger_memory marks the caller as a browser, so an empty one is passed. */
     return ledger_make_with(&asker, place, &(struct ledger_memory){0}, turn->arena);
 }
 
@@ -293,8 +297,8 @@ static const struct nav_page *find_page(const struct navigation *navigation, con
     return NULL;
 }
 
-/* Gives a page its own tab if the page that normally links to it is unused or not in this member's
- * menu. */
+/* Some pages have no tab and are reached by a link on a parent page (`under`). Gives each of them a
+ * tab if its parent is unused or missing from this user's menu, so that it stays reachable. */
 static void give_tabs_to_orphans(struct navigation *navigation)
 {
     for (struct nav_page *page = navigation->pages; page < navigation->pages + navigation->n;
@@ -308,8 +312,9 @@ static void give_tabs_to_orphans(struct navigation *navigation)
     }
 }
 
-/* All of the editor's lists and forms lie below COUNTER_CONTENT, but the menu leads to most kinds
- * through other pages. Returns the path under which the menu knows this one. */
+/* Returns the path that decides which menu item is highlighted for `path`. All pages of the content
+ * editor lie below COUNTER_CONTENT, but staff reach many kinds of content from the calendar or the
+ * settings page, so those kinds are mapped to that page's path. */
 static const char *place_in_menu(const char *path, struct arena *arena)
 {
     if (!str_starts(path, COUNTER_CONTENT "/")) {
@@ -333,13 +338,15 @@ static void mark_current(struct navigation *navigation, const struct turn *turn)
     navigation->entry = turn->entry;
     if (turn->entry == NAV_NONE && str_starts(path, COUNTER_LEDGER "/")) {
         navigation->entry = ledgers[find_ledger(path + strlen(COUNTER_LEDGER "/"))].entry;
-        /* The ledger of a guest's details also corrects the answers of a request. */
+        /* The page that corrects a request's answers lies below CONTACT_PATH, which belongs to the
+         * menu entry for arrivals. The entry for requests is highlighted instead. */
         if (str_starts(path, COUNTER_LEDGER "/" CONTACT_PATH) &&
             str_equal(strrchr(path, '/'), "/" AMENDMENT_STEP)) {
             navigation->entry = NAV_REQUESTS;
         }
     }
-    /* The review and a publication's record show changes from every tab, so they belong to none. */
+    /* The review of a draft and the record of a past publication can show changes to any kind of
+     * content, so no menu entry or tab is highlighted for them. */
     if (str_starts(path, COUNTER_STUDIO "/") &&
         (str_equal(strrchr(path, '/'), "/" STUDIO_REVIEW) || strstr(path, "/record/") != NULL)) {
         navigation->entry = NAV_NONE;
@@ -347,7 +354,9 @@ static void mark_current(struct navigation *navigation, const struct turn *turn)
     }
     for (size_t i = 0; i < navigation->n; i++) {
         const struct nav_page *page = &navigation->pages[i];
-        /* A page in use can be the current tab even if its route names another menu entry. */
+        /* A page that the station uses may match even if the route named another menu entry.
+         * NAV_TODAY is excepted, because its page has the empty path, which would match every
+         * URL. */
         bool is_borrowed = page->is_used && page->entry != NAV_TODAY;
         if ((page->entry == navigation->entry || is_borrowed) &&
             is_at_or_below(known, page->path) &&
@@ -362,7 +371,8 @@ static void mark_current(struct navigation *navigation, const struct turn *turn)
                                   ? find_page(navigation, found->under)
                                   : navigation_find_first(navigation, found->entry);
     } else if (found == NULL && navigation->entry == NAV_MATCHING) {
-        /* Offers, skills and partners share the tab of the needs, but not its path. */
+        /* The pages that match residents' needs with offers of help share one tab. Some of them do
+         * not lie below that tab's path, so the loop above found no tab for them. */
         navigation->current = navigation_find_first(navigation, NAV_MATCHING);
     }
     navigation->entry =

@@ -2,7 +2,8 @@
 
 #include "features/kiosk_use/totals.h"
 
-/* Begins a table whose first column is the station, and whose first `names` columns are text. */
+/* Begins a table and writes its heading row: "station", then the `n` headings in `heads`. The first
+ * `names` columns hold text, and the others hold numbers. */
 static struct paper_table *begin_table(struct making *making, const enum msg *heads, size_t n,
                                        size_t names)
 {
@@ -17,8 +18,8 @@ static struct paper_table *begin_table(struct making *making, const enum msg *he
     return table;
 }
 
-/* Adds a row with the station, `name` unless it is NULL, and the numbers. A negative number is
- * shown as unknown. */
+/* Adds a table row with the station's name, then `name` unless it is NULL, then `numbers` in the
+ * remaining columns. A negative number is shown as unknown. */
 static void put_row(struct making *making, struct paper_table *table, const struct use_station *use,
                     const char *name, const int64_t *numbers)
 {
@@ -50,7 +51,8 @@ static void put_kiosks(struct making *making, const struct use_station *all, siz
     making_note(making, MT(making, MSG_USE_NOTE));
 }
 
-/* Adds the table of forms or of opened items, unless it would be empty. */
+/* Adds a table of usage counts for each station: with `are_forms`, how often each form was begun
+ * and sent, and otherwise how often each item was opened. An empty table is left out. */
 static void put_things(struct making *making, const struct use_station *all, size_t n,
                        bool are_forms)
 {

@@ -1,4 +1,5 @@
-/* A page of the content on a phone: its list, its sections, and numbers that can be tapped. */
+/* Renders a station's information page for a visitor's phone: its list of amenities or community
+ * workers, and its text sections, in which phone numbers become links. */
 #include <string.h>
 
 #include "base/str.h"
@@ -270,7 +271,8 @@ void station_put_guide(struct station_visit *page, const struct page *guide)
         put_grids(page);
     }
     for (size_t i = 0; i < guide->sections_len; i++) {
-        /* The QR code that a kiosk shows for one section links to this anchor. */
+        /* Each section gets the anchor "part-N", because a kiosk can show a QR code that opens this
+         * page at one section. */
         html_write(&page->visit.html, "<div id=\"part-%s\">",
                    text_number(page->visit.html.arena, (int64_t)i + 1));
         put_section(page, &guide->sections[i]);

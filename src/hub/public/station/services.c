@@ -1,4 +1,5 @@
-/* The list of services, the kiosk's search, and a page about each thing that it finds. */
+/* A station's public pages for phones: the list of services, the search (the same as on the kiosk),
+ * and a page for each item that the search finds. */
 #include <string.h>
 
 #include "base/str.h"
@@ -20,7 +21,7 @@
 
 enum { HITS_MAX = 12, DATES_SHOWN = 3, TYPED_BYTES_MAX = 4 * SEARCH_TYPED_MAX };
 
-/* ---- what an item leads to ---- */
+/* ---- finding a listed item, its page's path and its summary line ---- */
 
 const char *station_path_of(const struct station_visit *page, enum content_kind kind,
                             const char *id)
@@ -45,8 +46,8 @@ const char *station_path_of(const struct station_visit *page, enum content_kind 
     return STATION_PATH(page, "services/%s/%s", content_kind_word(kind), id);
 }
 
-/* Returns the search item with this kind and id, or NULL. Only objects among these items are
- * public. */
+/* Returns the item with this kind and id from the station's searchable items, or NULL. Callers show
+ * no object that is missing from this list, because only searchable objects are public. */
 static const struct search_item *find_item(const struct search_item *items, size_t n, int kind,
                                            const char *id)
 {
@@ -64,7 +65,8 @@ static const struct search_item *list_items(const struct station_visit *page, si
     return search_items(html->arena, page->catalogue, page->visit.station->id, html->lang, n);
 }
 
-/* Returns the text's first line. An item's further lines are only there to be searched. */
+/* Returns the first line of a search item's title or summary. Further lines hold extra keywords for
+ * the search, which are not shown to visitors. */
 static const char *first_line(const struct station_visit *page, const char *text)
 {
     return arena_strndup(page->visit.html.arena, text, strcspn(text, "\n"));
@@ -129,8 +131,8 @@ static void put_group(struct station_visit *page, struct text name,
     }
 }
 
-/* Returns whether the item is listed in this category. A form that a phone cannot file is listed
- * only where its `also_in` puts it. */
+/* Returns whether the item is listed in this category. A request form that cannot be submitted from
+ * a phone is left out of its main category, but stays in any extra categories that it names. */
 static bool is_under(const struct station_visit *page, const struct groupable *thing,
                      const struct category *category)
 {
@@ -163,7 +165,8 @@ static void put_category(struct station_visit *page, const struct category *cate
                              page->visit.html.arena));
 }
 
-/* Lists the groups of all home screens, but only the first of each name. */
+/* Writes a list of links for each kiosk home screen tile that groups several items. Each type of
+ * visitor has its own home screen, so a tile name that was already listed is skipped. */
 static void put_tile_groups(struct station_visit *page)
 {
     enum { TILES_MAX = VISITOR_COUNT * 12 };
@@ -253,8 +256,9 @@ static struct station_row make_function_row(const struct station_visit *page,
                                 .title = SAY(page, pages[function].title)};
 }
 
-/* Writes the notice that nothing was found, with one button: a message to staff that begins with
- * the search's words or, without such a form, a call to the station. */
+/* Writes the notice that the search found nothing, with one button. The button opens the form for a
+ * message to staff, prefilled with the typed words, or calls the station if there is no such
+ * form. */
 static void put_nothing(struct station_visit *page, const char *typed)
 {
     struct html *html = &page->visit.html;
@@ -325,8 +329,8 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
     } else if (!is_crisis && !has_hours) {
         put_nothing(page, typed);
     }
-    /* The word list misses some crises, so a search without an answer gives the emergency numbers.
-     */
+    /* Crisis detection works by keywords and can miss an emergency, so a search without a direct
+     * result also shows the emergency phone numbers. */
     if ((listed == 0 || is_related) && !is_crisis && !has_hours) {
         html_write(html, "<h2>%s</h2>", SAY(page, MSG_SOS_TITLE));
         station_put_emergency_calls(page);
@@ -337,8 +341,8 @@ static void put_hits(struct station_visit *page, const char *typed, bool is_cris
     station_end_rows(page);
 }
 
-/* Shows crisis help for a search that suggests a crisis. The rate limit withholds only the search
- * results, never the help. */
+/* Shows emergency help for a search whose words suggest a personal crisis. If the visitor is over
+ * the rate limit for searches, only the search results are withheld, never the help. */
 static enum route_next show_crisis(struct station_visit *page, const char *typed,
                                    enum crisis crisis)
 {
@@ -347,7 +351,9 @@ static enum route_next show_crisis(struct station_visit *page, const char *typed
                                       {LIMIT_SEARCHES, "hub"}};
     visit->holds_answers = visit->is_post;
     station_begin(page, SAY(page, MSG_STATION_PAGE_SERVICES), NULL);
-    if (visit->is_post) { /* The tab's history would keep the posted words for Back and Reload. */
+    if (visit->is_post) {
+        /* The script replaces the tab's history entry, so that Back or Reload cannot reveal the
+         * words that the visitor posted. */
         visit->script = "history.replaceState(null, '', location.href)";
     }
     station_put_search_form(page, typed);
@@ -367,9 +373,9 @@ static void put_errands(struct station_visit *page)
     }
 }
 
-/* Shows the list of services, or the results of a search. The search is posted, so that words about
- * a crisis reach neither the browser's history nor a proxy's log. Other searches are redirected to
- * a URL, so that Back works. */
+/* Shows the list of services, or the results of a search. The search form uses POST, so that words
+ * about a personal crisis reach neither the browser's history nor a proxy's log. Other searches are
+ * redirected to a GET URL, so that the Back button works. */
 static enum route_next show_list(struct station_visit *page)
 {
     struct public_visit *visit = &page->visit;
@@ -387,7 +393,8 @@ static enum route_next show_list(struct station_visit *page)
         return public_redirect(visit,
                                STATION_PATH(page, "services?q=%s", url_encode(arena, typed, "")));
     }
-    /* Each search builds its own index, so it costs more than any other page. */
+    /* Searches are rate-limited per client address and for the whole hub, because each one builds a
+     * search index and so costs more than any other page. */
     if (typed[0] != '\0' && !(public_allow(visit, LIMIT_ADDRESS_SEARCHES, public_address(visit)) &&
                               public_allow(visit, LIMIT_SEARCHES, "hub"))) {
         return ROUTE_ANSWERS;
@@ -406,7 +413,7 @@ static enum route_next show_list(struct station_visit *page)
     return station_end(page);
 }
 
-/* ---- one item ---- */
+/* ---- the page about one service, form, room or information page ---- */
 
 static void put_link(struct station_visit *page, const char *path, const char *icon,
                      const char *title, const char *line)
@@ -485,7 +492,8 @@ static enum route_next show_item(struct station_visit *page, int kind, const cha
     }
     const struct search_item *items = list_items(page, &n);
     const struct search_item *item = find_item(items, n, kind, id);
-    /* The other kinds have pages of their own, which the content may hide. */
+    /* Events (CONTENT_SERIES) and notices are not served here. They have their own pages, which a
+     * station can switch off, and this URL must not bypass that setting. */
     if (item == NULL || kind == CONTENT_SERIES || kind == CONTENT_NOTICE) {
         return station_show_gone(page);
     }
@@ -512,7 +520,8 @@ static enum route_next show_item(struct station_visit *page, int kind, const cha
 enum route_next station_show_services(struct station_visit *page)
 {
     int kind = content_kind_parse(page->args[0]);
-    /* A slip may have the address of an errand that was replaced since. */
+    /* A printed slip may link to the guide for an errand (an official procedure) that a newer guide
+     * has replaced, so the id is resolved to the replacement. */
     const struct page *guide = errands_resolve(catalogue_find_page(page->catalogue, page->args[1]),
                                                page->visit.station->id);
     if (str_equal(page->args[0], "errands")) {

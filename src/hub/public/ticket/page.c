@@ -1,4 +1,5 @@
-/* Puts a ticket's page together. */
+/* Builds the public web page on which a visitor sees one ticket, which is a booking or a
+ * request. */
 #include "base/str.h"
 #include "core/content/catalogue/own_time.h"
 #include "core/i18n/booking_words.h"
@@ -33,8 +34,9 @@ void ticket_begin_fold(struct html *html, const char *icon, enum msg title, stru
                markup_icon_as(html, "down", "i caret"));
 }
 
-/* Returns whether the page confirms a ticket that was just made. `new` in the URL counts only for
- * an hour, because visitors bookmark that URL. */
+/* Returns whether the page should confirm a ticket that was just created. The URL parameters that
+ * say so count only in the ticket's first hour, because visitors bookmark the URL and open it
+ * later. */
 static bool is_new(const struct ticket_work *work)
 {
     instant now = work->visit.html.now;
@@ -43,8 +45,9 @@ static bool is_new(const struct ticket_work *work)
            now < work->ticket.view.created_at + HOUR_S && public_ticket_is_open(&work->ticket, now);
 }
 
-/* Returns the confirmation for the action `did` if it is the ticket's latest change by phone, or
- * else MSG_COUNT. These changes leave no event in this ticket's history. */
+/* Returns the message that confirms the action `did` (such as a rebooking) if that is the latest
+ * change made from the visitor's phone, or else MSG_COUNT. These actions leave no event in the
+ * ticket's history, so they are checked against the list of changes by phone. */
 static enum msg find_change(const struct ticket_work *work, const char *did)
 {
     const struct html *html = &work->visit.html;
@@ -63,16 +66,16 @@ static enum msg find_change(const struct ticket_work *work, const char *did)
                                                       : words;
 }
 
-/* Returns the message that confirms the visitor's last action, or NULL. The URL's `did` names the
- * action, but anybody can edit a URL, so it is checked against the ticket. */
+/* Returns the message that confirms the visitor's last action, or NULL. The URL parameter `did`
+ * names the action. Anybody can edit a URL, so the ticket's records must show that action too. */
 static const char *find_news(const struct ticket_work *work)
 {
     const struct html *html = &work->visit.html;
     const struct ticket_view *view = &work->ticket.view;
     const char *did = route_query(work->visit.call, "did");
     size_t n = view->events_len;
-    /* A reopening with a comment makes two events. The page confirms the reopening, not the
-     * comment. */
+    /* Reopening a request with a comment records two events within a second. The comment's event is
+     * skipped, so that the page confirms the reopening. */
     if (n > 1 && op_kind_parse(did) == OP_ADD_WORDS &&
         op_kind_parse(view->events[n - 2].kind) == OP_REOPEN &&
         view->events[n - 1].at - view->events[n - 2].at <= 1) {
@@ -147,7 +150,8 @@ static bool is_held(const char *state)
     return !booking_is_cancelled(booking_status_of(state));
 }
 
-/* Counts a slip's dates that are not cancelled, and returns the next of them, or else the last. */
+/* One printed slip can cover bookings for several dates. Sets *n to the number of those that are
+ * not cancelled, and returns the first of them that has not ended, or else the last, or NULL. */
 static const struct slip_date *find_held(const struct ticket_work *work, size_t *n)
 {
     const struct slip_date *next = NULL;
@@ -162,7 +166,8 @@ static const struct slip_date *find_held(const struct ticket_work *work, size_t 
     return next;
 }
 
-/* Returns the slip's next date if the page is about another one, and otherwise NULL. */
+/* One printed slip can cover bookings for several dates. Returns the slip's next booking (or its
+ * last, if all have ended), or NULL if there is none or the page already shows that booking. */
 static const struct slip_date *find_other_date(const struct ticket_work *work)
 {
     size_t n = 0;
@@ -170,8 +175,9 @@ static const struct slip_date *find_other_date(const struct ticket_work *work)
     return next != NULL && !str_equal(next->ticket, work->ticket.view.ticket) ? next : NULL;
 }
 
-/* Returns the line with the ticket's date. With `is_alone`, it also gives the status of a booking
- * without a place, because a screenshot may show only this line. */
+/* Returns the line with the ticket's date. `is_alone` means that the ticket's status is not shown
+ * beside the line; a booking without a seat (a waitlisted one, say) then gets its status appended,
+ * so that a screenshot of the line does not look like a confirmed booking. */
 static const char *say_date(const struct ticket_work *work, bool is_alone)
 {
     const struct html *html = &work->visit.html;
@@ -202,8 +208,8 @@ static const char *say_date(const struct ticket_work *work, bool is_alone)
     return more != NULL ? arena_printf(html->arena, "%s · %s", date, more) : date;
 }
 
-/* Returns whether this is a valid, open booking. Its QR code is then shown unfolded, because a
- * visitor who booked by phone needs it to check in. */
+/* Returns whether the ticket is a valid booking that is still open. The page then shows the QR code
+ * expanded, because a visitor who booked on a phone needs the code to check in. */
 static bool needs_code(const struct ticket_work *work, const struct ticket_description *told)
 {
     return !work->ticket.view.is_request && told->is_open && told->tone == TICKET_GOOD;
@@ -236,8 +242,9 @@ static void put_calendar(struct ticket_work *work)
     }
 }
 
-/* Returns the subtitle: the ticket's number and, for a holder of its code, its name. The catalogue
- * gives a neutral name where the real one is confidential. */
+/* Returns the page's subtitle: the ticket's number, plus the name of the event or request if the
+ * visitor has the ticket's signed code. A number alone can be guessed, so it does not reveal the
+ * name. retired_find_title returns a neutral name for a confidential service. */
 static struct markup make_subtitle(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
@@ -271,7 +278,8 @@ static bool may_keep(const struct ticket_work *work)
 
 static unsigned find_untold(const struct ticket_work *work);
 
-/* Returns whether the ticket's holder has news to read or a question to answer. */
+/* Returns whether the ticket needs its owner's attention: it has a change that the owner has not
+ * seen, a request's result to confirm, or an offered seat to accept. */
 static bool needs_holder(const struct ticket_work *work)
 {
     const struct ticket_view *view = &work->ticket.view;
@@ -280,12 +288,12 @@ static bool needs_holder(const struct ticket_work *work)
                              : view->is_offered);
 }
 
-/* Returns the ticket's sort key, lowest first. Tickets that need the holder's attention come first,
- * then coming bookings and visits by time, then open requests and finally finished tickets, both
- * newest first. */
+/* Returns the ticket's sort key in the visitor's list of tickets, lowest first. The order is:
+ * tickets that need the owner's attention, future bookings and visits by time, open requests, and
+ * finished tickets. The last two groups are sorted newest first. */
 static int64_t rank_ticket(const struct ticket_work *work)
 {
-    const int64_t band = INT64_C(1) << 40; /* is more than any instant */
+    const int64_t band = INT64_C(1) << 40; /* exceeds any timestamp, so groups never overlap */
     const struct ticket_view *view = &work->ticket.view;
     instant now = work->visit.html.now;
     if (needs_holder(work)) {
@@ -386,8 +394,9 @@ static bool follows_form(const struct ticket_work *work)
            str_equal(route_query(visit->call, "did"), op_kind_word(OP_ADD_WORDS));
 }
 
-/* Returns the page's heading, which is usually the ticket's state. For the first hour an untaken
- * request is headed "received", since nobody expects it to be taken yet. */
+/* Returns the page's heading, which is usually the ticket's state. A request that staff have not
+ * taken up yet is headed "received" for an hour after it was filed or reopened, because the visitor
+ * then wants to know that it arrived and expects no progress yet. */
 static const char *choose_heading(const struct ticket_work *work,
                                   const struct ticket_description *told)
 {
@@ -450,8 +459,8 @@ enum route_next ticket_write_page(struct ticket_work *work, int status)
         ticket_put_warnings(work);
     }
     put_news(work);
-    /* The code comes first on a confirmation, and on the day of the booking, when the visitor needs
-     * it to check in. */
+    /* The QR code goes at the top of the page when the ticket was just created, and on the day of a
+     * booking, when the visitor needs the code to check in. */
     bool is_code_first = work->is_confirmation ||
                          (has_code && needs_code(work, told) && work->error == NULL &&
                           day_of_instant(work->ticket.view.starts_at) == day_of_instant(html->now));

@@ -1,4 +1,5 @@
-/* The page on which a manager types the recovery code back, and downloads the newest backup. */
+/* The page on which a manager downloads the newest backup. The manager must first type in the
+ * recovery code, to prove that the code needed to restore a backup has been kept. */
 #include <fcntl.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -31,8 +32,9 @@ static bool require_right(struct turn *turn)
     return admin_require_badge_login(turn);
 }
 
-/* Opens the backup copy and returns its descriptor. Returns -1 unless the copy is sealed to the
- * current recovery code and a manager has confirmed that code by typing it. */
+/* Opens the downloadable backup file and returns its descriptor. Returns -1 unless the file belongs
+ * to the current recovery code and a manager has typed that code in, because a backup cannot be
+ * restored without its code. */
 static int open_copy(struct store *store, struct backup_copy *copy)
 {
     char lock[BACKUP_ID_SIZE];
@@ -92,7 +94,7 @@ enum counter_next admin_show_backup(struct turn *turn)
     return require_right(turn) ? show(turn, NULL) : COUNTER_ANSWERS;
 }
 
-/* ---- confirming the recovery code; job->said holds the name of its public key ---- */
+/* ---- confirming the recovery code; job->said carries an id derived from the code ---- */
 
 static void note_code(struct counter_job *job, struct store *store)
 {
@@ -130,10 +132,10 @@ static enum counter_next take_code(struct turn *turn)
     return COUNTER_CHANGES;
 }
 
-/* ---- the download, which is recorded before it is sent ---- */
+/* ---- downloading the backup; the access log records it before the file is sent ---- */
 
 struct download {
-    /* must be first, so that its pointer can be cast to the download */
+    /* This member must be first, because destroy_download casts its address to the whole struct. */
     struct job_addition addition;
     struct backup_copy copy;
     int fd;

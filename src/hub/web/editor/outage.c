@@ -1,5 +1,6 @@
-/* The notice of a cut in water, power, heating or gas is written in both languages from a day,
- * hours and a place. The notice keeps these facts in its key `outage`, for the next correction. */
+/* Generates the Chinese and English texts of a notice about a water, power, heating or gas outage
+ * from the day, hours and location that staff enter. The notice stores these inputs under its key
+ * `outage`, so that the form can show them again when staff correct the notice. */
 #include <string.h>
 
 #include "base/hash.h"
@@ -27,9 +28,11 @@ struct outage {
     int32_t starts_s, ends_s;
 };
 
-/* ---- the place in English ---- */
+/* ---- translating the outage's location into English ---- */
 
-/* Translates 3号楼, 1至5号楼 or 1、3号楼, and moves *text past it. Returns NULL for other texts. */
+/* Translates the building numbers at the start of *text into English, and moves *text past them.
+ * Accepts forms such as 3号楼 (building 3), 1至5号楼 (1 to 5) and 1、3号楼 (1 and 3). Returns NULL
+ * if the text starts with anything else. */
 static const char *take_buildings(const char **text, struct arena *arena)
 {
     const char *at = *text, *numbers = "";
@@ -63,8 +66,8 @@ static const char *take_estate(const char **text, const struct catalogue *catalo
     return NULL;
 }
 
-/* Returns the place for the English notice. Names of estates and building numbers are translated,
- * and the rest stays as typed. */
+/* Returns the outage's location, which staff typed in Chinese, for the English notice. Names of
+ * housing estates and building numbers are translated, and the rest stays as typed. */
 static const char *translate_place(const struct sheet *sheet, const char *place)
 {
     const char *english = "", *space = "";
@@ -90,7 +93,7 @@ static const char *translate_place(const struct sheet *sheet, const char *place)
     return english;
 }
 
-/* ---- the words ---- */
+/* ---- the notice's title and body ---- */
 
 static const char *say_title(const struct sheet *sheet, const struct outage *outage, enum lang lang,
                              const char *place)
@@ -125,15 +128,16 @@ static json_t *make_texts(const struct sheet *sheet, const struct outage *outage
     return texts;
 }
 
-/* ---- the fields ---- */
+/* ---- the form's fields for the outage ---- */
 
 static const char *write_time(const struct sheet *sheet, int32_t second)
 {
     return arena_printf(sheet->arena, "%02d:%02d", second / HOUR_S, second % HOUR_S / MINUTE_S);
 }
 
-/* Returns a checksum of the notice's texts. If staff edit the texts elsewhere, it no longer
- * matches, and the stored outage facts are ignored so that they do not overwrite the edit. */
+/* Returns a checksum of the notice's title and body, which is stored with the outage's day, hours
+ * and location. If the texts are later edited by hand, the checksum differs, and sheet_fill_outage
+ * ignores the stored values so that texts generated from them do not overwrite the edit. */
 static const char *sum_texts(const struct sheet *sheet, const json_t *notice)
 {
     uint64_t sum = HASH_BEGIN;
@@ -160,7 +164,8 @@ void sheet_fill_outage(struct sheet *sheet)
     values_set(sheet->values, PLACE, json_word(facts, "place"));
 }
 
-/* Returns the problem of this field, or NULL. The start must be read before the end. */
+/* Parses the form field `path` into *outage, and returns an error message or NULL. The caller must
+ * parse the start time before the end time, which is checked against it. */
 static const char *read_field(const struct sheet *sheet, const char *path, struct outage *outage)
 {
     const char *typed = values_get(sheet->values, path), *problem = NULL;
@@ -188,7 +193,8 @@ static const char *read_field(const struct sheet *sheet, const char *path, struc
     return NULL;
 }
 
-/* Returns false unless an outage is chosen and all its fields are right. */
+/* Parses the form's outage fields into *out. Returns true if a type of outage is chosen and all
+ * fields are valid. With `adds_problems`, each invalid field adds an error to the form. */
 static bool read_outage(struct sheet *sheet, bool adds_problems, struct outage *out)
 {
     static const char *const paths[] = {DAY, STARTS, ENDS, PLACE};
@@ -263,8 +269,8 @@ static void put_field(struct sheet *sheet, struct html *html, const char *path, 
     html_write(html, "</div>");
 }
 
-/* Shows the first problem if it concerns one of the notice's ordinary fields, which are hidden
- * while an outage is chosen. */
+/* Shows the form's first error here if it belongs to one of the notice's ordinary fields. Those
+ * fields are hidden while an outage is chosen, so staff would not see the error beside them. */
 static void put_hidden_problems(struct sheet *sheet, struct html *html)
 {
     if (sheet->problems_len > 0 && !str_starts(sheet->problems[0].path, SHEET_OUTAGE)) {

@@ -1,5 +1,6 @@
-/* The page with an object's form. Whatever is sent is first kept as the form's draft. Unless it is
- * saved, the browser returns to the page, which is filled from that draft. */
+/* The page on which staff edit one content object, such as an event or a notice. Submitted fields
+ * are kept as a draft of the form. If the submission does not save the object, the browser is
+ * redirected back to this page, which refills the form from that draft. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -27,11 +28,11 @@
 #include "hub/web/shell/poster_button.h"
 
 #define FORM_ID "editor"
-#define SHARED "shared"     /* the field that makes an object or a change one for all stations */
-#define AS_NEW "as_new"     /* the page has said that the object is gone, and will be made anew */
-#define CHECKED "checked"   /* in the query: the page shows the form's problems */
-#define WARNED "warned"     /* the field that names the warnings which the page has shown */
-#define UNSTORED "unstored" /* in the query: the disk has refused the draft */
+#define SHARED "shared"     /* form field: the object or change applies to all stations */
+#define AS_NEW "as_new"     /* form field: staff were told that saving recreates a deleted object */
+#define CHECKED "checked"   /* URL parameter: show the form's validation errors */
+#define WARNED "warned"     /* form field: hashes of the warnings that the page has shown */
+#define UNSTORED "unstored" /* URL parameter: the change could not be stored in the database */
 
 enum { NOT_FOUND = 404 };
 
@@ -41,8 +42,8 @@ static const struct section *find_section(const struct editor_place *place)
     return section_of_kind(&sections, place->kind);
 }
 
-/* Returns whether the form's address carries a tab id, which keeps apart the drafts of several new
- * objects. */
+/* Returns whether the form's URL carries an id for the browser tab. A new object has no id yet, so
+ * the tab's id keeps apart the drafts of new objects that are open in several tabs. */
 static bool has_tab(const struct editor_place *place)
 {
     return place->page != EDITOR_EDIT && place->kind != CONTENT_LOOK;
@@ -69,7 +70,7 @@ static struct web_draft find_draft(const struct editor_place *place)
                           (struct text){titles[LANG_ZH], titles[LANG_EN]});
 }
 
-/* ---- the sheet ---- */
+/* ---- the form's state (struct sheet) ---- */
 
 static const struct studio *find_studio(const struct editor_place *place)
 {
@@ -97,8 +98,8 @@ static json_t *get_original(const struct editor_place *place, const struct shape
     return object != NULL ? object : json_object();
 }
 
-/* Builds the form's state. `sent` has the fields as a browser sends them, or is "" for a form that
- * is opened afresh. */
+/* Builds the form's state. `sent` holds the URL-encoded fields that the browser submitted, or is ""
+ * for a newly opened form, which is then filled from the object being edited. */
 static struct sheet *open_sheet(const struct editor_place *place, const char *sent)
 {
     struct turn *turn = place->turn;
@@ -161,8 +162,8 @@ static void catch_up(const struct editor_place *place, struct sheet *sheet)
     }
 }
 
-/* Reads the form into a change for the studio. The change points to *object, which the caller must
- * release. */
+/* Converts the form's fields into a change to one content object. The result points to the new JSON
+ * value in *object, which the caller must release. */
 static struct object_change read_change(const struct editor_place *place, struct sheet *sheet,
                                         json_t **object)
 {
@@ -195,8 +196,8 @@ static bool is_for_staff(const struct sheet *sheet)
     return json_is_true(json_object_get(sheet->seen, "for_staff"));
 }
 
-/* Returns whether the object is a search subject without any words. A content file may have one,
- * but no search would find it, so the form refuses it. */
+/* Returns whether the object is a search subject (a group of search keywords) with no keywords.
+ * Content files may contain one, but no search could match it, so the editor's form rejects it. */
 static bool lacks_words(const struct sheet *sheet, const json_t *object)
 {
     static const char *const keys[] = {"zh", "en", "offered_as", "hints", "pairs"};
@@ -207,7 +208,9 @@ static bool lacks_words(const struct sheet *sheet, const json_t *object)
     return lacks;
 }
 
-/* Adds the checker's errors and warnings to the sheet. The caller owns the result's content. */
+/* Validates the form without saving it, adds the errors and warnings to `sheet`, and returns what
+ * the kiosk preview should show. *content is set to the content as it would be after saving, and
+ * the caller must release it. */
 static struct preview_subject try_sheet(const struct editor_place *place, struct sheet *sheet,
                                         json_t **content)
 {
@@ -255,7 +258,8 @@ static const char *name_warning(const struct sheet *sheet, size_t place)
 static void put_reach(const struct editor_place *place, struct sheet *sheet, struct html *html)
 {
     if (key_form_of(sheet->shape).has_tile && !is_for_staff(sheet)) {
-        /* A new event brings the tile for all events to each home screen that lacks it. */
+        /* For an event, the choice of home screens is collapsed. A new event needs no tile of its
+         * own, because saving it adds the "all events" tile to the home screens that lack one. */
         (sheet->kind == CONTENT_SERIES ? sheet_fold_homes : sheet_put_homes)(
             sheet, html, sheet->is_new ? 0 : place->entry.homes);
     }
@@ -268,8 +272,8 @@ static void put_reach(const struct editor_place *place, struct sheet *sheet, str
     }
 }
 
-/* Returns the button that posts a notice. For a member who can choose stations, its label names the
- * station, and changes with the checkbox for all stations. */
+/* Returns the button that publishes a notice. For staff who work for several stations, the label
+ * names the station that gets the notice, or all stations while that checkbox is ticked. */
 static struct markup make_post_button(const struct editor_place *place, const struct sheet *sheet,
                                       struct html *html)
 {
@@ -312,7 +316,8 @@ static struct markup make_buttons(const struct editor_place *place, const struct
     return html_format(html, "%s%s", markup_button(html, save), markup_button(html, publish));
 }
 
-/* Writes the general note about this kind of object, if there is one. */
+/* Writes the help text for the kind of object being edited (an event or a notice, say), if that
+ * kind has one. */
 static void put_notes(const struct sheet *sheet, struct html *html)
 {
     const char *note = text_word(html->lang, "editor_note", content_kind_word(sheet->kind));
@@ -331,8 +336,9 @@ static void put_week(const struct sheet *sheet, struct html *html)
                sheet->station, html_say(html, MSG_HOURS_TITLE));
 }
 
-/* Writes the station's housing estates with links to edit them, because managers look for them on
- * the station's form. */
+/* Writes the names of the station's housing estates, with links to the pages that edit them.
+ * Estates are separate objects, but managers look for them on the form for the station's
+ * details. */
 static void put_estates(const struct sheet *sheet, struct html *html)
 {
     json_t *estates = copy_list(objects_content(sheet->studio), "estate");
@@ -402,7 +408,8 @@ static void put_form(const struct editor_place *place, struct sheet *sheet, stru
                        place->kind == CONTENT_PLAN ? html_say(html, MSG_EDITOR_POINT_AT) : NULL));
     html_hidden(html, "token", html->token);
     html_hidden(html, "station", sheet->station);
-    /* An op's id follows from this field, so a change that was taken back can be posted again. */
+    /* The hub derives an operation's id from the form and ignores a repeated id. This field changes
+     * with every saved edit, so that submitting the same change after an undo is not ignored. */
     html_hidden(html, "turn",
                 arena_printf(html->arena, "%" PRIu64 ".%" PRIu64, place->sitting->serial,
                              place->sitting->steps));
@@ -411,7 +418,9 @@ static void put_form(const struct editor_place *place, struct sheet *sheet, stru
     } else if (!place->is_found) {
         html_hidden(html, AS_NEW, "1");
     }
-    draft.fields = ""; /* The page has every choice already, so drafts.js need not restore any. */
+    /* The server has already filled in all fields from the saved draft, so the browser script
+     * drafts.js is given none to restore. */
+    draft.fields = "";
     draft_put_permit(html, &draft);
     html_hidden(html, VALUES_PREFIX VALUES_SEEN, values_get(sheet->values, VALUES_SEEN));
     const char *warned = "";
@@ -457,8 +466,9 @@ static void put_summary(const struct sheet *sheet, struct html *html)
                                         .more = ATTRIBUTES(" id=\"problems\"")});
 }
 
-/* Writes the notices above the form. The one about a saved draft is shown only on returning to the
- * form, and not after a button was pressed. */
+/* Writes the errors, warnings and other messages above the form. The reminder of an unsent draft is
+ * shown only when staff come back to the form, not when one of its buttons has reloaded the
+ * page. */
 static void put_notices(const struct sheet *sheet, struct html *html, const struct web_draft *draft)
 {
     const char *checked = turn_query(sheet->turn, CHECKED);
@@ -472,8 +482,8 @@ static void put_notices(const struct sheet *sheet, struct html *html, const stru
     } else if (checked == NULL && turn_query(sheet->turn, "focus") == NULL) {
         draft_put_notice(html, draft);
     } else if (checked != NULL && sheet->kind == CONTENT_NOTICE) {
-        /* Pressing Enter only checks the form, so the page says that the notice is not posted
-         * yet. */
+        /* Pressing Enter validates the form without publishing it. Staff may think that the notice
+         * is published, so the page says that it is not. */
         html_outcome(html, "warn", html_say(html, MSG_LIVE_HOME_WAITS));
     }
     for (size_t i = 0; i < sheet->warnings_len; i++) {
@@ -516,7 +526,8 @@ static void put_head(const struct editor_place *place, const struct sheet *sheet
                             ? place->id
                             : "";
     begin_head(place, sheet, html);
-    /* Enter in a field presses the form's first button, which only checks. */
+    /* Pressing Enter in a field triggers the form's first button. This hidden button comes first,
+     * so that Enter only validates the form and never saves or publishes it. */
     html_write(html,
                "<div class=\"line\"><button form=\"" FORM_ID
                "\" name=\"do\" value=\"check\" hidden></button>"
@@ -547,8 +558,8 @@ static enum counter_next put_page(const struct editor_place *place, struct sheet
     struct html html;
     turn->query = strchr(draft->link, '?');
     frame_begin(turn, &html, place_kind_title(place), "editing");
-    /* The form is rendered first, because the notices above it list the problems that it did not
-     * show. */
+    /* The form is rendered first and inserted later, because the error summary above it lists only
+     * those errors that the form did not show beside a field. */
     size_t mark = html_mark(&html);
     put_form(place, sheet, &html, *draft);
     struct markup form = html_cut(&html, mark);
@@ -574,8 +585,9 @@ static enum counter_next put_page(const struct editor_place *place, struct sheet
     return frame_end(turn, &html);
 }
 
-/* A closure's notice is derived from its time, so it is changed on the closure's own page. Returns
- * that page, or NULL for any other object. */
+/* If the edited object is the notice of a station closure, returns the URL of the page for changing
+ * that closure, and otherwise NULL. The notice's text is generated from the closure's dates, so it
+ * must not be edited in the ordinary form. */
 static const char *find_closure_page(const struct editor_place *place)
 {
     const struct catalogue *catalogue = store_catalogue(place->turn->store);
@@ -611,7 +623,8 @@ enum counter_next editor_show_form(const struct editor_place *place)
     }
     struct sheet *sheet = open_sheet(place, draft.fields);
     json_t *content = NULL;
-    /* A draft does not keep the name of a file that was chosen and not uploaded. */
+    /* This URL parameter means that staff chose a picture file that was not uploaded. The form's
+     * saved draft omits the file field, so the field is added again for validation to report it. */
     if (checked != NULL && str_equal(checked, PICTURES_FILE_FIELD)) {
         sheet->sent = arena_printf(turn->arena, "%s" PICTURES_FILE_FIELD "=1", draft.fields);
     }
@@ -621,7 +634,8 @@ enum counter_next editor_show_form(const struct editor_place *place)
     struct preview_subject subject = try_sheet(place, sheet, &content);
     subject.is_pending = checked == NULL || !str_equal(checked, PREVIEW_FIELD);
     sheet->problems_len = checked != NULL && is_typed ? sheet->problems_len : conflicts;
-    /* A new object's warnings wait until it is sent, as its errors do. */
+    /* The form for a new object shows no warnings until staff have submitted it once, because it is
+     * still incomplete. */
     sheet->warnings_len = sheet->is_new && checked == NULL ? 0 : sheet->warnings_len;
     if (checked == NULL) {
         ready_made_check(place, sheet, false);
@@ -657,12 +671,12 @@ enum counter_next editor_follow_form(const struct editor_place *place)
     return COUNTER_ANSWERS;
 }
 
-/* ---- the form arrives ---- */
+/* ---- handling the submitted form ---- */
 
 enum saving { SAVING_REFUSED, SAVING_WARNED, SAVING_UNCHANGED, SAVING_DONE };
 
-/* Returns whether the form has a warning that the submitted page did not show. Such a warning stops
- * the saving once. */
+/* Returns whether validation found a warning that the submitted page had not shown. The caller then
+ * shows the form again instead of saving, so that staff see each warning once before they save. */
 static bool has_new_warning(const struct editor_place *place, const struct sheet *sheet)
 {
     const char *shown = form_take_pasted(place->turn->request->form, WARNED, false, sheet->arena);
@@ -681,7 +695,8 @@ static bool is_to_post(const struct editor_place *place)
            str_equal(form_take_pasted(turn->request->form, "do", false, turn->arena), EDITOR_POST);
 }
 
-/* Returns the warnings that the form has shown. */
+/* Returns the warnings that staff have already seen on this form, so that publishing does not stop
+ * to show them again. */
 static struct object_sentences list_known(const struct editor_place *place,
                                           const struct sheet *sheet)
 {
@@ -690,15 +705,16 @@ static struct object_sentences list_known(const struct editor_place *place,
     for (size_t i = 0; i < sheet->warnings_len; i++) {
         known[n++] = sheet->warnings[i].text;
     }
-    /* The button's label has already told the member that the notice is for all stations. */
+    /* The warning that other stations are affected counts as seen, because for this user the label
+     * of the publish button says which stations get the notice. */
     if (station_choice_is_offered(store_catalogue(sheet->store), &place->turn->member)) {
         known[n++] = text_get(sheet->lang, MSG_SHARED_OTHERS_CHANGE_LINE);
     }
     return (struct object_sentences){known, n};
 }
 
-/* Checks the form and, if nothing prevents it, puts its object into the draft. Sets *id to the
- * object's id. */
+/* Validates the form and, unless it has errors or warnings not yet shown, saves the edited object
+ * into the staff member's unpublished content. Sets *id to the object's id. */
 static enum saving put_object(const struct editor_place *place, struct sheet *sheet,
                               const char **id)
 {
@@ -728,7 +744,9 @@ static enum saving save(const struct editor_place *place, struct sheet *sheet,
     if (place->page == EDITOR_EDIT && !place->is_found && form_find(form, AS_NEW, &len) == NULL) {
         return SAVING_REFUSED;
     }
-    /* The merge is made on a copy, so that the page can still show what has conflicted. */
+    /* catch_up merges in changes made to the object since the form was opened. It works on a copy,
+     * so that the form keeps its submitted values and can show any conflicts when it is
+     * reloaded. */
     struct sheet merged = *sheet;
     merged.values = json_copy(sheet->values);
     json_incref(merged.seen);
@@ -784,8 +802,9 @@ enum counter_next editor_take_form(const struct editor_place *place)
     if (saving != SAVING_DONE) {
         return turn_go(turn, counter_add_query(turn->arena, draft.link, query));
     }
-    /* The form's draft is erased in the transaction that stores the step. If that fails, the step
-     * is undone, and the browser returns to the form. */
+    /* `uses_kept` erases the form's saved draft in the same transaction that stores the edit. If
+     * that transaction fails, the edit is undone and the browser goes to `onward`, which is the
+     * form with an error message. */
     turn->job->uses_kept = true;
     (void)str_copy(turn->job->onward, sizeof turn->job->onward,
                    counter_add_query(turn->arena, draft.link, UNSTORED "=1"));

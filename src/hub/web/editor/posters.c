@@ -1,5 +1,6 @@
-/* The page that lists the idle screen's posters, and takes up to nine new ones in one form. Each
- * picture becomes a notice with `poster`. Its title is for staff and for kiosks of release 0.8. */
+/* The page that lists the posters shown on an idle kiosk, and accepts up to nine new ones at once.
+ * Each picture is stored as a notice with `poster` set. That notice has a generic title, which only
+ * staff and kiosks running release 0.8 see. */
 #include "base/str.h"
 #include "core/content/diff/edit.h"
 #include "core/staff/station_choice.h"
@@ -50,8 +51,9 @@ static void read_form(const struct turn *turn, struct poster_form *form)
     }
 }
 
-/* Returns the content with a notice for each uploaded poster. The id follows from the picture, so a
- * picture that is sent again only gets the new last day. The caller owns the result. */
+/* Returns a copy of the content with a notice added for each uploaded poster; the caller owns it. A
+ * notice's id is derived from the picture's hash, so uploading a picture again only changes the end
+ * date of its existing notice. */
 static json_t *add_posters(const struct editor_place *place, const struct poster_form *form)
 {
     const json_t *before = objects_content(place->sitting->studio);
@@ -78,8 +80,9 @@ static json_t *add_posters(const struct editor_place *place, const struct poster
     return after;
 }
 
-/* Writes the picture chooser. pictures.js uploads the chosen files, and puts their hashes into the
- * unticked checkboxes. */
+/* Writes the file chooser and one checkbox per poster, with the unused checkboxes hidden. The
+ * browser script pictures.js uploads each chosen file and stores its hash in an unused checkbox, so
+ * that the form submits only hashes. */
 static void put_pictures(struct html *html, const struct poster_form *form)
 {
     html_write(html,

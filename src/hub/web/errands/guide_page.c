@@ -1,4 +1,5 @@
-/* The list of a station's errands, on which staff confirm them, undo an import and export them. */
+/* The staff page that lists a station's errands, which are guides to official procedures. Staff use
+ * it to confirm that a guide is still correct, to undo an import and to export the list. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -76,8 +77,9 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
                                      : arena_printf(arena, COUNTER_ROOT "%s", job->onward));
 }
 
-/* Submits an op with this body, and takes ownership of `body`. The current revision is added, so
- * that repeating a change after an undo does not count as a duplicate op. */
+/* Submits an operation that changes the published content, and takes ownership of `body`. The
+ * content's current revision number is added to the body, so that making the same change again
+ * after an undo is not ignored as a duplicate operation. */
 static enum counter_next send_op(struct turn *turn, enum op_kind kind, json_t *body,
                                  const char *word)
 {
@@ -104,8 +106,9 @@ enum counter_next errands_publish(struct turn *turn, const json_t *edits, const 
                          word);
 }
 
-/* Returns a hash of the errand's name and facts. The confirmation form sends it back, so that a
- * member cannot confirm texts that a colleague has changed meanwhile. */
+/* Returns a hash of the name and texts of an errand (a guide to an official procedure). The form
+ * that confirms the guide as correct sends the hash back, so that staff cannot confirm texts that a
+ * colleague has changed since the page was loaded. */
 static const char *make_stamp(const struct page *errand, struct arena *arena)
 {
     uint64_t hash = hash_text(HASH_BEGIN, text_in(errand->name, LANG_ZH));
@@ -216,8 +219,9 @@ static void put_missing_tile(const struct turn *turn, struct html *html)
                                         .has_blocks = true});
 }
 
-/* Writes one errand's row. An errand that is due for confirmation shows all its facts, so that
- * staff can read them before confirming. */
+/* Writes the list item for one errand (a guide to an official procedure). If staff have not
+ * confirmed the guide as correct within a year, its full text is shown, so that they can check it
+ * first. */
 static void put_errand(const struct turn *turn, struct html *html, const struct page *errand,
                        bool may_change)
 {
@@ -345,8 +349,9 @@ enum counter_next errands_show_list(struct turn *turn)
 
 /* ---- the export ---- */
 
-/* Exports the station's confirmed errands as a spreadsheet. Unconfirmed ones are left out, because
- * importing the file again would confirm them. */
+/* Exports, as a spreadsheet, the station's errands (guides to official procedures) that staff have
+ * confirmed as correct. The others are left out, because an import marks every row as confirmed, so
+ * importing this file again would confirm them unchecked. */
 enum counter_next errands_export(struct turn *turn)
 {
     static const struct request_column columns[] = {{MSG_ERRAND_LIST_TOPIC, 6},

@@ -1,7 +1,8 @@
-/* Previews and publishes an uploaded list of errands. Between the two steps, the file is kept in
- * the login session's memory. The forms are multipart, with these fields: `table` is a new file,
- * `for` is "all" for all stations, "a.ID" answers a question, and `plan` confirms the preview with
- * that digest. */
+/* Previews and then publishes an uploaded spreadsheet of errands (guides to official procedures).
+ * Between the two steps, the file is kept in the login session's memory. The multipart forms have
+ * these fields: `table` is a new file, `for` is "all" to import for all stations, "a.ID" answers
+ * the importer's question ID, and `plan` confirms the preview by sending back the hash of its
+ * edits. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -47,7 +48,7 @@ static json_t *take_answers(const struct turn *turn)
     return answers;
 }
 
-/* ---- planning ---- */
+/* ---- working out and validating the changes that the import would make ---- */
 
 static void check_plan(struct list_preview *preview, const json_t *content, day_number today)
 {
@@ -317,12 +318,15 @@ enum counter_next errands_take_import(struct turn *turn)
     make_plan(&preview);
     const char *seen = take_word(turn, "plan");
     bool is_sent = preview.list.failure == NULL && seen[0] != '\0';
-    /* After a double click, the second request has no edits left. It counts as confirmed too. */
+    /* The import is confirmed if the submitted hash matches the edits computed now. After a double
+     * click, the first request has already published them, so a request with no edits left counts
+     * as confirmed too. */
     bool is_confirmed =
         is_sent && (str_equal(seen, preview.digest) || json_array_size(preview.edits) == 0);
     enum counter_next next = is_confirmed ? errands_publish(turn, preview.edits, "loaded")
                                           : show_preview(&preview, is_sent);
-    /* The file is not a list of errands and may hold personal data, so it is wiped. */
+    /* No known column headings were found, so staff probably uploaded the wrong file. It may hold
+     * personal data, so it is wiped from the login session's memory. */
     if (preview.list.columns == NULL) {
         buf_wipe(table);
     }

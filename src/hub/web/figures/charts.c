@@ -1,12 +1,13 @@
-/* The charts, as SVG within the page. Horizontal positions are percentages and vertical ones are
- * pixels, so a chart fits any width and its text keeps its size. */
+/* Draws the statistics page's charts as inline SVG. Horizontal positions are percentages and
+ * vertical ones are pixels, so a chart fits any width and its text keeps its size. */
 #include "hub/web/figures/view.h"
 
 enum { LAST = KEY_TREND_MONTHS - 1 };
 enum { TREND_TOP = 6, TREND_BASE = 52, TREND_TEXT = 69, TREND_HEIGHT = 73 };
 enum { WHOLE_PERMILLE = 1000, RATE_STEP_PERMILLE = 100 };
 
-/* Maps amounts from `low` to `high` onto the pixels from `base` up to `top`. */
+/* A chart's vertical scale: the value `low` is drawn at the pixel row `base`, and `high` at
+ * `top`. */
 struct scale {
     int64_t low, high;
     int base, top;
@@ -18,14 +19,16 @@ static int scale_y(struct scale scale, int64_t n)
     return scale.base - (int)(((n - scale.low) * (scale.base - scale.top) + span / 2) / span);
 }
 
-/* A percentage in tenths, written without regard to the locale. */
+/* Formats tenths of a percent, so 125 gives "12.5%". It uses integers, because "%f" could write a
+ * locale's decimal comma, which SVG does not accept. */
 static const char *percent(struct html *html, int tenths)
 {
     return arena_printf(html->arena, "%d.%d%%", tenths / 10, tenths % 10);
 }
 
-/* Returns the chart's vertical scale. Counts begin at 0. Rates end at 100 %, and begin 10 to 20
- * points below the lowest value. */
+/* Returns the chart's vertical scale. For a count (key < KEY_SUMS), it runs from 0 to the largest
+ * value. For a rate, it ends at 100 % and begins 10 to 20 percentage points below the lowest value,
+ * so that small changes are visible. */
 static struct scale scale_trend(const struct amount *amounts, enum key_figure key)
 {
     int64_t least = WHOLE_PERMILLE, most = 1;

@@ -1,5 +1,5 @@
-/* The page of figures: parses the URL's period and station, and writes the page's head and
- * layout. */
+/* The staff page with a station's statistics. This file parses the period and station in the URL,
+ * lays out the page and exports the report as a file. */
 #include "hub/web/figures/figures.h"
 
 #include "base/str.h"
@@ -81,8 +81,8 @@ static struct markup markup_edit(struct turn *turn, const struct figures_page *p
                        html_say(page->html, report != NULL ? MSG_TREND_EDIT : MSG_TREND_OWN_FORM));
 }
 
-/* Writes a card with links to further pages of statistics, which have no tab in the menu. Only
- * those available at the member's current station are listed. */
+/* Writes a card with links to the statistics pages that have no tab in the menu. It lists only the
+ * pages available at the station where the signed-in user is working. */
 static void put_more(struct turn *turn, const struct figures_page *page)
 {
     static const struct {
@@ -149,11 +149,12 @@ static void put_body(struct turn *turn, const struct figures_page *page,
     html_write(html, "<p class=\"small\">%s</p>", html_say(html, MSG_TREND_SIGNS));
 }
 
-/* ---- the address ---- */
+/* ---- reading the period and station from the URL, and answering the request ---- */
 
-/* Reads the period and the station from the URL into *out. Returns false if either cannot be shown;
- * *out then has the default. The default period is the last full month, for which *is_usual_period
- * is set. A month counts as full in its last week, when its report is written. */
+/* Reads the report's period and station from the URL into *out. If either is invalid or not
+ * allowed, uses its default and returns false. The default period, which sets *is_usual_period, is
+ * the previous month; in a month's last week it is that month, because staff then write its
+ * report. */
 static bool read_order(const struct turn *turn, struct paper_order *out, bool *is_usual_period)
 {
     const struct catalogue *catalogue = store_catalogue(turn->store);
@@ -182,9 +183,9 @@ static bool read_order(const struct turn *turn, struct paper_order *out, bool *i
            (turn->station[0] == '\0' || str_equal(turn->station, out->station));
 }
 
-/* Returns the summary for the order. If the default period, the last full month, is empty, `order`
- * moves on to the current month, provided that this has records or the station is newer than that
- * period. */
+/* Returns the statistics for the period and station in `order`. If the period is the default month
+ * and has no records, `order` is moved on to the current month, to avoid an empty page. That
+ * happens only if the current month has records or the station is newer than the default month. */
 static const struct key_summary *summarise(struct turn *turn, struct paper_order *order,
                                            bool is_usual_period)
 {

@@ -1,4 +1,4 @@
-/* The report's sheets, and the table of the months. */
+/* Renders the statistics report's tables, and the table of monthly figures, as HTML. */
 #include "hub/web/figures/view.h"
 
 static void put_cell(const struct figures_page *page, const struct paper_cell *cell)
@@ -13,7 +13,8 @@ static void put_cell(const struct figures_page *page, const struct paper_cell *c
     html_write(html, "<td class=\"right\">%s</td>", number);
 }
 
-/* Writes the cell at `column`, and returns over how many columns it reaches. */
+/* Writes the row heading at `column`, merged with the following cells that are marked `is_joined`.
+ * Returns the number of columns that it spans. */
 static size_t put_heading(struct html *html, const struct paper_table *table,
                           const struct paper_row *row, size_t column)
 {

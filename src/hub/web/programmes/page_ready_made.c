@@ -1,16 +1,19 @@
-/* Opens a ready-made event, service or request form as the editor's filled form. Saving the form
- * adds the whole programme. Any other programme goes to the page with its questions. */
+/* Adds a programme (a ready-made bundle of content) by showing its main event, service or request
+ * form prefilled in the content editor. Saving that form adds the whole programme. A programme that
+ * one form cannot cover is redirected to the page that asks its setup questions. */
 #include <string.h>
 
 #include "core/content/diff/shared.h"
 #include "hub/web/programmes/page.h"
 
 struct subject {
-    const struct example *example; /* NULL if no single form will do */
-    const char *asked;             /* see struct editor_ready_made */
+    const struct example *example; /* the object to edit, or NULL if one form is not enough */
+    const char *asked;             /* the keys that staff must fill in, separated by spaces */
 };
 
-/* The subject is the object that the programme's questions are about, or else its first one. */
+/* Finds the object whose editor form stands for a whole programme (a ready-made bundle of content):
+ * the object of its first setup question, or else its first object. `example` is NULL if that
+ * object has no suitable form, or if a required question concerns another object. */
 static struct subject find_subject(const struct programme_page *page)
 {
     struct questions questions = questions_list(&page->examples, page->programme, page->turn->lang);
@@ -83,7 +86,8 @@ programme_handle_ready_made(struct turn *turn,
 {
     struct programme_page page;
     struct programme_addition added;
-    turn->job->uses_kept = false; /* The form's draft is discarded only once the form is saved. */
+    /* Keep the form's saved draft for now. editor_take_form erases it once the form is saved. */
+    turn->job->uses_kept = false;
     if (!programme_enter(turn, &page)) {
         return COUNTER_ANSWERS;
     }

@@ -1,5 +1,6 @@
-/* The page that adds a programme or restarts a stopped one. It asks for the station's facts, and
- * then shows all that the programme will promise. */
+/* The page that adds a programme (a ready-made bundle of content) to a station, or restarts a
+ * stopped one. It asks staff for the station's own details, and then shows everything that the
+ * programme will promise to residents, for staff to confirm. */
 #include "core/content/diff/shared.h"
 #include "hub/web/programmes/page.h"
 #include "hub/web/setup/promises.h"
@@ -10,10 +11,10 @@ enum { UNAVAILABLE = 503 };
 
 struct start {
     struct programme_addition added;
-    struct questions questions; /* A programme that restarts has its facts already. */
+    struct questions questions; /* empty on a restart, which reuses the earlier answers */
     struct programme_tiles tiles;
     bool is_answered;
-    const char *stamp; /* "" until it is answered */
+    const char *stamp; /* hash of the change that staff confirm; "" until is_answered */
 };
 
 void programme_fit_to_hours(const struct programme_page *page, struct programme_addition *added)
@@ -67,7 +68,9 @@ void programme_addition_fini(struct programme_addition *added)
 static struct start make_start(const struct programme_page *page, struct programme_addition added)
 {
     struct start start = {added, .is_answered = true};
-    /* The stamp leaves out the member's own answers, which cannot surprise them. */
+    /* `stamp` is a hash by which the confirmation detects that the change differs from the one
+     * shown. It is computed before the user's answers are filled in, so that editing an answer does
+     * not require a second confirmation. */
     const char *stamp = programme_stamp_change(page, start.added.addition.content);
     if (page->row == NULL) {
         start.questions = questions_list(&page->examples, page->programme, page->turn->lang);
@@ -110,7 +113,9 @@ static void put_form(const struct programme_page *page, struct html *html,
     html_write(html, "</footer></div></form>\n");
 }
 
-/* A shared form that the station had declined does not change, but its promises are new here. */
+/* Lists what the added content will promise to residents, by comparing it with the content before.
+ * A form shared by all stations that this station had switched off, and now switches on, is itself
+ * unchanged. It is removed from `before`, so that it is listed as new. */
 static void put_promises(const struct programme_page *page, struct html *html,
                          const struct addition *addition)
 {
@@ -143,7 +148,9 @@ void programme_put_effects(const struct programme_page *page, struct html *html,
     promises_put_left_out(html, addition);
 }
 
-/* A record that was edited in a file may no longer have the programme's objects. */
+/* Returns whether restarting the programme (a ready-made bundle of content) failed, so that its
+ * record in `after` still says "stopped". This happens if the record was edited by hand in a
+ * content file and no longer holds the objects to restore. */
 static bool is_lost(const struct programme_page *page, const json_t *after)
 {
     const json_t *record = origin_find(after, page->installer.station, page->key);

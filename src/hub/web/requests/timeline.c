@@ -1,11 +1,13 @@
-/* The history of a request, the latest step first, under the field for a note or a reply. */
+/* Renders a request's history for staff, newest step first, below the form for a note or a
+ * reply. */
 #include "base/str.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/photos/photos.h"
 #include "hub/web/requests/parts.h"
 #include "hub/web/requests/rows.h"
 
-/* Who takes a step when no staff member is named with it. */
+/* The kind of person to whom a step in a request's history is attributed. BY_PARTY is an outside
+ * company or repairer, and BY_NOBODY is a step shown without a default name, such as a timeout. */
 enum actor { BY_STAFF_MEMBER, BY_RESIDENT, BY_NOBODY, BY_PARTY };
 
 static const struct step_look {
@@ -59,8 +61,9 @@ static const char *name_actor(enum lang lang, const struct request_step *step, e
     return name[0] != '\0' || actor == BY_NOBODY ? name : text_get(lang, MSG_REQUESTS_STAFF);
 }
 
-/* Returns the words for a step. Steps of other features fall back on those features' words for the
- * event, and finally on the step's kind. */
+/* Returns the label of a step in a request's history. A kind of step that has no text in
+ * "requests_step" is looked up in two general tables of event names, and failing that is shown by
+ * its raw name. */
 static const char *say_step(enum lang lang, const struct request_step *step)
 {
     bool is_given_back = str_equal(step->kind, "transfer") && step->to[0] == '\0';
@@ -94,7 +97,8 @@ static struct markup format_partys(struct html *html, const struct request_step 
 static struct markup format_sentence(struct html *html, const struct request_step *step,
                                      enum actor actor)
 {
-    /* No staff member has noted down what a sensor or another system filed. */
+    /* A "jot" step normally says that staff noted the request down. If a sensor or another system
+     * filed the request, the sentence names that source instead. */
     const char *source =
         str_equal(step->kind, "jot") ? text_word(html->lang, "requests_filed_by", step->via) : NULL;
     if (str_equal(step->kind, "withdraw") && str_equal(step->via, "sensor")) {
@@ -162,8 +166,8 @@ static void put_send(struct html *html, enum op_kind kind, enum msg label, enum 
                markup_button(html, button), html_say(html, hint));
 }
 
-/* Returns whether the resident has a slip. A request that staff noted down has none, unless staff
- * printed one. */
+/* Returns whether the resident has a slip (a receipt for looking up the request). A request that
+ * staff noted down for the resident (a "jot" step) has none, unless staff printed one later. */
 static bool has_slip(const struct request_view *view)
 {
     bool is_noted = false;
@@ -176,8 +180,8 @@ static bool has_slip(const struct request_view *view)
     return !is_noted;
 }
 
-/* Writes the button for agreeing a visit beside the reply button. Unlike a time typed in a reply,
- * an agreed visit is shown in the resident's language. */
+/* Writes a button for scheduling a visit beside the reply button. Staff should use it rather than
+ * type a time into a reply, because a scheduled visit is shown in the resident's own language. */
 static void put_visit_link(const struct request_view *view)
 {
     struct html *html = view->html;
@@ -257,8 +261,9 @@ void request_put_timeline(const struct request_view *view)
             (role == REQUEST_ROLE_FINDING || role == REQUEST_ROLE_NEXT_VISIT)) {
             step.kind = role == REQUEST_ROLE_FINDING ? "found" : "next_visit";
         }
-        /* The note of a contact change holds the former address, so it is hidden unless the current
-         * one is shown. */
+        /* The note on a change of contact details contains the resident's former address. It is
+         * hidden whenever the page does not show the resident's current details (`person` is
+         * NULL). */
         if (view->person == NULL && str_equal(step.kind, op_kind_word(OP_CONTACT)) &&
             step.note_state != NOTE_ERASED) {
             step.note_state = NOTE_NONE;

@@ -1,4 +1,5 @@
-/* The list of a session's participants, for the screen and as its sign-in sheet. */
+/* The staff page that lists the participants of one session of an event. When printed, the same
+ * page serves as the sign-in sheet. */
 #include <string.h>
 
 #include "base/str.h"
@@ -23,15 +24,20 @@
 #include "hub/web/station.h"
 #include "service/staff_api/participants.h"
 
-/* Paper has empty lines for people who come without a booking. */
+/* The printed list has empty lines for people who come without a booking: SPARE_LINES after the
+ * bookings, or OPEN_LINES if there are none. It shows only the last PHONE_END digits of a phone
+ * number. */
 enum { SPARE_LINES = 3, OPEN_LINES = 20, PHONE_END = 4 };
-/* A longer list has links in place of the folded forms, which are most of a row's bytes. */
+/* Each participant's row has collapsed forms to resize or cancel the booking. A list with more rows
+ * than this has links instead, because those forms make up most of the page's size. */
 enum { FOLDED_ROWS_MAX = 50 };
 
 /* The options for drawing the rows, taken from the page's URL and the list's length. */
 struct row_marks {
-    const char *ticked; /* the ticket just ticked, "" for none, or NULL while nobody can tick */
-    const char *resized, *cancelled; /* the tickets whose folds are open, or NULL */
+    /* The ticket that was just checked in, "" for none, or NULL to hide the check-in buttons. */
+    const char *ticked;
+    /* The tickets whose resize form and cancel form are shown expanded, or NULL. */
+    const char *resized, *cancelled;
     bool is_long;
 };
 
@@ -66,8 +72,8 @@ static struct markup markup_phone(struct html *html, const struct participant *o
                        html_some(html, "<br><small>%s</small>", wish));
 }
 
-/* Returns typed text as markup, with any phone numbers in it shortened on paper. People also type
- * numbers into names and answers. `typed` may be NULL. */
+/* Returns text that a visitor typed, or nothing for NULL, as markup. People sometimes type phone
+ * numbers into names and answers, so those are shortened in the printout, which others may see. */
 static struct markup markup_typed(struct html *html, const char *typed)
 {
     if (typed == NULL) {
@@ -107,7 +113,8 @@ static bool may_tick(const struct html *html, const struct listed_session *sessi
            (state == BOOKING_BOOKED || one->ends_at <= html->now || has_room);
 }
 
-/* The button that ticks a party, or that takes the tick back. */
+/* Returns the form that checks a booking in, or that undoes its check-in. The markup is empty if
+ * neither is possible now. */
 static struct markup markup_tick(struct html *html, const struct listed_session *session,
                                  const struct participant *one)
 {
@@ -158,7 +165,8 @@ static bool is_row(const struct participant *one, const char *ticket)
     return ticket != NULL && str_equal(one->ticket, ticket);
 }
 
-/* The link leads to the same list, with this row's fold open. */
+/* Returns a link that reloads the list of participants with one form of this ticket's row expanded.
+ * `fold` names that form: "resize" or "cancel". */
 static struct markup markup_fold_link(struct html *html, const char *label, const char *fold,
                                       const struct listed_session *session, const char *ticket)
 {
@@ -176,8 +184,9 @@ static void begin_fold(struct html *html, const char *label, bool is_open)
         html_flag(is_open, "open"), label);
 }
 
-/* Returns the control that changes a party's size. For a children's event it links to the slip's
- * page, which asks for a further child's name. */
+/* Returns the control that changes the number of people in a booking. For a children's event
+ * (`is_collected`), it is a link to the booking's own page, because adding a child requires the
+ * child's name. */
 static struct markup markup_resize(struct html *html, const struct listed_session *session,
                                    const struct participant *one, const struct row_marks *marks)
 {
@@ -210,8 +219,8 @@ static struct markup markup_resize(struct html *html, const struct listed_sessio
     return html_cut(html, mark);
 }
 
-/* Returns the control that cancels a booking. It needs a second click, because the place may go to
- * a waiting party at once. */
+/* Returns the control that cancels a booking. It asks for a second click, because the freed seats
+ * may go to the waiting list at once, so a mistake is hard to undo. */
 static struct markup markup_cancel(struct html *html, const struct listed_session *session,
                                    const struct participant *one, const struct row_marks *marks)
 {
@@ -242,8 +251,9 @@ static void put_attendance(struct html *html, const struct participants *list)
         came += list->all[i].came;
     }
     html_write(html, "<div class=\"body line attendance on-screen\">");
-    /* The form's `turn` value makes a double submission add only one person, while a reloaded page
-     * adds another. */
+    /* The hub treats identical submissions of this form, which adds a walk-in visitor, as one. The
+     * last argument (the time and the number of bookings) changes when the page reloads, so a
+     * double click adds one person, while a click on the reloaded page adds another. */
     begin_form(html, "/there", session->id,
                arena_printf(html->arena, "%lld.%zu", (long long)html->now, list->ever_booked));
     html_hidden(html, "seats", "1");
@@ -253,8 +263,9 @@ static void put_attendance(struct html *html, const struct participants *list)
                          total >= 0 ? html_say(html, MSG_ATTENDANCE_TOTAL, total) : NULL));
 }
 
-/* If staff have typed an attendance total for the day, asks whether it covers this session, so that
- * nobody is counted twice. Returns whether the page asks. */
+/* If staff have entered a total for this day by hand in the statistics, asks whether that total
+ * includes this session, because check-ins would then count the same people twice. Returns whether
+ * the question is shown. */
 static bool ask_about_typed(struct turn *turn, struct html *html,
                             const struct listed_session *session, const char *query)
 {
@@ -265,7 +276,8 @@ static bool ask_about_typed(struct turn *turn, struct html *html,
     struct supplement typed;
     const struct figure *figure =
         session_total_find_typed(turn->store, &session->plan, "", html->now, html->arena, &typed);
-    /* If the session already has its own total, the typed number of events is about other
+    /* A hand-entered count of events needs no question if this session has its own attendance
+     * total: the session is counted through that total, so the entered count refers to other
      * events. */
     if (figure == NULL || (figure->measure == MEASURE_EVENTS &&
                            participants_read_total(turn->store, session->id) >= 0)) {
@@ -353,7 +365,8 @@ static void put_participant(struct html *html, const struct listed_session *sess
         one->turn_at != 0 || series->bookable.turn_s > 0 || series->is_room
             ? own_time_say_hours(store_catalogue(html->store), booked, html->lang, html->arena)
             : NULL;
-    /* Paper leaves the cell of an expected visitor empty, for a tick. */
+    /* For a visitor who has not checked in, the status tag gets the class "on-screen", which hides
+     * it in print. The printed cell is then empty, so that staff can tick it by hand. */
     const char *tone =
         one->status == BOOKING_STATUS_BOOKED || one->status == BOOKING_STATUS_OVER
             ? arena_printf(html->arena, "%s on-screen", booking_tag_tone(one->status))
@@ -424,8 +437,9 @@ static void put_table(struct html *html, const struct participants *list,
     html_card_end(html);
 }
 
-/* Writes the export form, with a checkbox for including the answers. The checkbox precedes the
- * list, so that the stylesheet can apply it to the printout too. */
+/* Writes the export form, with a checkbox for including the participants' answers to the event's
+ * question. The checkbox must precede the list in the HTML, because a CSS sibling selector also
+ * uses it to show the answers in the printout. */
 static void put_export(struct html *html, const struct participants *list)
 {
     const struct text question = list->session.plan.series->question;
@@ -529,7 +543,8 @@ enum counter_next residents_show_participants(struct turn *turn)
     put_outputs(&html, plan);
     html_write(&html, "</div></div>\n");
     const char *ticked = turn_query(turn, "at");
-    /* A successful action needs no notice, as its row shows the result, unless the row is gone. */
+    /* The result of the user's last action is shown as a message only if the action failed or its
+     * ticket is no longer listed. Otherwise the ticket's row already shows the result. */
     if (turn->session->outcome != OUTCOME_DONE || (ticked != NULL && !has_row(&list, ticked))) {
         page_outcome(&html, turn->session, NULL);
     }

@@ -1,6 +1,6 @@
-/* The addresses of the staff web page. A new page is one row here and its own files. The checks of
- * login and token are made here, so a handler runs only for a signed-in member with a valid form.
- * This folder may use every folder of hub/web, and those may use only hub/web itself. */
+/* The URL routes of the staff website. A new page needs one row in `routes` and its own files. The
+ * login and the form's CSRF token are checked here, so handlers need not check them. This folder
+ * may depend on every folder of hub/web, while those may depend only on hub/web itself. */
 #include "hub/web/routes/routes.h"
 
 #include <string.h>
@@ -53,19 +53,21 @@
 enum route_flag {
     ROUTE_PUBLIC = 1,    /* The handler also runs when nobody is signed in. */
     ROUTE_MULTIPART = 2, /* The form has a file, and is read with upload_field. */
-    ROUTE_NO_DRAFT = 4,  /* The form's draft is left as it is. */
-    ROUTE_SETUP = 64, /* The page needs no station. Others lead to the wizard until one exists. */
+    ROUTE_NO_DRAFT = 4,  /* A POST neither saves nor erases a draft of the form's fields. */
+    /* The page works before any station exists. Other pages then redirect to the setup wizard. */
+    ROUTE_SETUP = 64,
 };
 
-/* The first row that fits the path and has a handler for the method is taken. */
+/* The routes for staff. A request goes to the first row that matches its path and has a handler for
+ * its HTTP method. */
 static const struct route {
-    const char *path;   /* after COUNTER_ROOT; a final * fits anything, which is turn->rest */
+    const char *path;   /* follows COUNTER_ROOT; a final * matches any text (turn->rest) */
     turn_handler *show; /* GET */
     turn_handler *take; /* POST */
     enum nav_entry entry;
     unsigned flags;
 } routes[] = {
-    /* The frame */
+    /* The start page, the menu's pages, the manual and the polling for live updates */
     {"", today_show, NULL, NAV_TODAY, 0},
     {"/", today_show, NULL, NAV_TODAY, 0},
     {"/more", frame_show_more, NULL, NAV_NONE, ROUTE_SETUP},
@@ -95,7 +97,8 @@ static const struct route {
     {"/move", NULL, counter_take_move, NAV_REQUESTS, 0},
     {"/open", NULL, counter_take_move, NAV_REQUESTS, 0},
 
-    /* The officer's phone, and photos. dispatch takes the forms below COUNTER_PHOTOS. */
+    /* Home visits recorded on a staff phone, and photos. Uploads below COUNTER_PHOTOS have no row,
+     * because dispatch() handles them itself. */
     {"/visit", NULL, phone_take_visit, NAV_TODAY, 0},
     {"/entry/*", outbox_answer_state, NULL, NAV_NONE, ROUTE_PUBLIC},
     {"/photo/*", photos_show, NULL, NAV_REQUESTS, 0},
@@ -103,7 +106,7 @@ static const struct route {
     /* Searching */
     {"/search", search_show, search_take, NAV_NONE, ROUTE_NO_DRAFT},
 
-    /* Telephone intake */
+    /* Requests and bookings that staff enter for a resident, such as during a phone call */
     {"/new", intake_answer_note, NULL, NAV_NONE, 0},
     {"/jot", intake_answer_note, intake_answer_note, NAV_NONE, 0},
     {"/new/request/*", intake_answer_request, intake_answer_request, NAV_NONE, 0},
@@ -146,14 +149,16 @@ static const struct route {
     {"/participants/*", residents_show_participants, NULL, NAV_ACTIVITIES, 0},
     {COUNTER_IMPORT, NULL, counter_import_take, NAV_RESIDENTS, ROUTE_MULTIPART},
 
-    /* The pictures of the preview card */
+    /* The images of the kiosk preview that is shown beside the content editor's forms */
     {PREVIEW_PICTURES "*", preview_show_picture, NULL, NAV_CONTENT, ROUTE_SETUP},
 
-    /* Pictures of information pages. dispatch takes the forms at PICTURES_UPLOAD. */
+    /* Pictures of information pages. An upload to PICTURES_UPLOAD has no row, because dispatch()
+     * handles it itself. */
     {PICTURES_UPLOAD "/*", pictures_show, NULL, NAV_CONTENT, 0},
     {PICTURES_FORM, NULL, pictures_take_form, NAV_CONTENT, 0},
 
-    /* The slip and the link of a job */
+    /* The printable slip and the link for a job that staff pass to an outside repairer or
+     * company */
     {JOB_SLIP_PATH "*", job_slip_show, NULL, NAV_REQUESTS, 0},
 
     /* Printed posters */
@@ -162,10 +167,10 @@ static const struct route {
     {COUNTER_LEDGER "/phone-pages/event/*", posters_show_event, NULL, NAV_ACTIVITIES, 0},
     {COUNTER_LEDGER "/posters/sheet/*", posters_show_sheet, NULL, NAV_CONTENT, 0},
 
-    /* The alarm chain, and drills */
+    /* The order in which staff are alerted in an emergency, and drills that test it */
     {ALARM_CHAIN_ROOT, alarm_chain_show, alarm_chain_take_form, NAV_EMERGENCY, ROUTE_NO_DRAFT},
 
-    /* Figures */
+    /* Statistics */
     {"/figures", figures_show, NULL, NAV_FIGURES, 0},
     {"/figures/use", use_show, NULL, NAV_FIGURES, 0},
     {"/figures.xlsx", figures_export, NULL, NAV_FIGURES, 0},
@@ -188,7 +193,7 @@ static const struct route {
     {UPDATES_ROOT, updates_show_list, NULL, NAV_CONTENT, 0},
     {UPDATES_ROOT "/*", updates_show_one, updates_take_one, NAV_CONTENT, ROUTE_NO_DRAFT},
 
-    /* Hours */
+    /* Opening hours */
     {HOURS_PAGE, hours_show, hours_take, NAV_HOURS, 0},
     {HOURS_FOLLOW, NULL, hours_follow, NAV_NONE, ROUTE_NO_DRAFT | ROUTE_SETUP},
 
@@ -210,14 +215,14 @@ static const struct route {
     {ADMIN_ROOT "/screen/*", admin_send_screenshot, NULL, NAV_ADMIN, 0},
     {ADMIN_ROOT "/retire/*", admin_show_retire, admin_take_retire, NAV_ADMIN, 0},
 
-    /* Starting a station */
+    /* The wizard that sets up a new station */
     {SETUP_ROOT, setup_show_start, NULL, NAV_ADMIN, ROUTE_SETUP},
     {SETUP_FOLLOW, NULL, setup_take_typing, NAV_ADMIN, ROUTE_SETUP | ROUTE_NO_DRAFT},
     {SETUP_DONE, setup_show_done, NULL, NAV_NONE, 0},
     {SETUP_ROOT "/*", setup_show_step, setup_take_step, NAV_ADMIN, ROUTE_SETUP},
 
-    /* Ledgers and the studio, whose pages are generated from data. navigation.c has each ledger's
-     * menu entry. */
+    /* Pages generated from data: the ledgers (lists of records) and the studio (the editor of the
+     * kiosk's screens). navigation.c assigns each ledger to its menu entry. */
     {COUNTER_LEDGER "/*", counter_show_ledger, NULL, NAV_NONE, 0},
     {COUNTER_LEDGER, NULL, ledger_take, NAV_NONE, 0},
     {COUNTER_STUDIO, editing_show, editing_take, NAV_CONTENT, 0},
@@ -230,7 +235,8 @@ const char *routes_find_path(size_t i)
     return i < sizeof routes / sizeof routes[0] ? routes[i].path : NULL;
 }
 
-/* A signed-in warden has these addresses, and none of the others. */
+/* The only routes open to a signed-in warden, a resident who helps to look after neighbours and is
+ * not staff. */
 static const struct route warden_routes[] = {
     {"", warden_show_home, NULL, NAV_NONE, 0},
     {"/", warden_show_home, NULL, NAV_NONE, 0},
@@ -243,8 +249,8 @@ static const struct route warden_routes[] = {
     {COUNTER_LINK "/*", login_show_link, login_take_link, NAV_NONE, ROUTE_NO_DRAFT},
 };
 
-/* The only addresses that a signed-in viewer has. None of these pages shows a record or leads to
- * one. */
+/* The only routes open to a signed-in viewer, a role that may read statistics only. None of these
+ * pages shows or links to an individual's record. */
 static const struct route viewer_routes[] = {
     {"", figures_go, NULL, NAV_NONE, 0},
     {"/", figures_go, NULL, NAV_NONE, 0},
@@ -287,7 +293,8 @@ static bool has_token(const struct turn *turn, unsigned flags)
     return form_take(request->form, "token", token, sizeof token) && str_equal(token, expected);
 }
 
-/* The login has ended, so the browser goes back to the form's page, which asks to sign in. */
+/* Handles a form that was posted after its login ended. Redirects to the page that the form came
+ * from, or else to the start page. That page then asks the user to sign in. */
 static enum counter_next send_to_sign_in(struct turn *turn)
 {
     char typed[NUMBER_SHOWN_SIZE], ticket[TICKET_SIZE], at[LEDGER_PATH_SIZE];
@@ -347,17 +354,18 @@ static bool is_own_alarm(struct turn *turn, const char *typed)
     return number_parse(typed, ticket) && unconfirmed_may_open(turn->store, &turn->member, ticket);
 }
 
-/* A form names its request itself, whatever its address says. After a merge, the page of the
- * member's request would show the other one. */
+/* Returns whether the posted form acts on the request of an alarm that this staff member has taken.
+ * The form's "ticket" field is checked because it, not the URL, selects the request. Merging is
+ * refused, because it would let the member see the other request through the alarm's page. */
 static bool is_move_on_own_alarm(struct turn *turn, const char *form)
 {
     return is_own_alarm(turn, form_take_pasted(form, "ticket", false, turn->arena)) &&
            op_kind_parse(form_take_pasted(form, "move", false, turn->arena)) != OP_MERGE;
 }
 
-/* Returns whether a member whose account is not confirmed yet may use this route. Allowed are
- * public pages, the ledgers, which check rights themselves, and the request of the member's
- * alarm. */
+/* Returns whether a staff member whose account awaits confirmation may use this route. Allowed are
+ * public pages, the ledgers (generated pages that check rights themselves) except downloads and
+ * imports, and the request belonging to an alarm that this member has taken. */
 static bool is_open_to_unconfirmed(struct turn *turn, const struct route *route)
 {
     const char *form = turn->request->form;
@@ -382,7 +390,9 @@ static enum counter_next dispatch(struct turn *turn)
         return dispatch_outsider(turn);
     }
     if (turn->request->form != NULL && str_starts(turn->request->path, WARDEN_ROOT "/")) {
-        return turn_go(turn, "?why=unsent"); /* The login has ended while the page was open. */
+        /* Signed-in wardens were handled above, so this form for wardens was posted without a
+         * warden's login, which has probably ended. The start page says that it was not sent. */
+        return turn_go(turn, "?why=unsent");
     }
     if (turn->found == SESSION_IN && unconfirmed_is(turn->store, &turn->member)) {
         const struct route *asked = find_route(turn, routes, sizeof routes / sizeof routes[0]);
@@ -390,8 +400,9 @@ static enum counter_next dispatch(struct turn *turn)
             return turn_go(turn, COUNTER_LEDGER "/" UNCONFIRMED_PAGE);
         }
     }
-    /* No other form may come this way, because hub/serve/door.c limits sign-ins by their address.
-     */
+    /* photos_take_form strips COUNTER_PHOTOS from the path and dispatches the form again. Only
+     * these two paths may do so: a sign-in sent this way would bypass the rate limit that
+     * hub/serve/door.c applies to the path "/in". */
     if (turn->request->form != NULL &&
         (str_starts(turn->request->path, COUNTER_PHOTOS "/matter/") ||
          str_starts(turn->request->path, COUNTER_PHOTOS "/new/found/"))) {

@@ -8,7 +8,8 @@
 #include "core/content/load/key_forms.h"
 #include "features/studio/new_promises.h"
 
-/* Rows come in this order, and all other kinds follow. */
+/* The list of added content shows objects of these kinds first, in this order, and then all other
+ * kinds. */
 static const enum content_kind first_kinds[] = {CONTENT_STATION, CONTENT_SERVICE, CONTENT_SERIES,
                                                 CONTENT_ROOM,    CONTENT_TEAM,    CONTENT_REQUEST};
 
@@ -16,14 +17,17 @@ static const uint64_t unnamed_kinds =
     KIND(SUBJECT) | KIND(CALENDAR) | KIND(LIMITS) | KIND(NAMES) | KIND(READINGS) | KIND(SOUNDS) |
     KIND(TEXT) | KIND(PICTURE) | KIND(PHOTO) | KIND(ESTATE) | KIND(STAFF) | KIND(FIGURE) |
     KIND(CATEGORY) | KIND(HARDSHIP) | KIND(ESCALATION) | KIND(ORIGIN) | KIND(LOOK);
-/* These hold no sentence for the public, so they are only named. */
+/* Kinds of content that only staff see. They have no texts for residents, so the list of added
+ * content shows only their names. */
 static const uint64_t staff_kinds =
     KIND(OVERVIEW) | KIND(REPORT) | KIND(JOT) | KIND(HELP) | KIND(SENSOR);
 
 struct listing {
     struct html *html;
     struct wording wording;
-    struct station station; /* has only the week, by which time limits are worded */
+    /* Only `week` is set, because the wording of a promised deadline depends on the opening
+     * hours. */
+    struct station station;
     const json_t *before;
 };
 
@@ -43,7 +47,8 @@ static const char *name_object(const struct wording *wording, const char *kind,
     return has_name || word == NULL ? words_with_kind(wording, kind, object) : word;
 }
 
-/* Adds each text in `value` to the keys of `texts`. Visitors never read the words of `found_by`. */
+/* Adds every bilingual text nested in `value`, in the language `lang`, as a key of the set `texts`.
+ * Texts under "found_by" are skipped, because they are search keywords that visitors never see. */
 static void collect_texts(const json_t *value, enum lang lang, json_t *texts)
 {
     const char *key;
@@ -60,7 +65,9 @@ static void collect_texts(const json_t *value, enum lang lang, json_t *texts)
     }
 }
 
-/* Returns a line for each text of `now` that is neither in `was` nor in the row's own words. */
+/* Returns an <li> for each text that the object's new version `now` has and its old version `was`
+ * lacks. Texts contained in `said`, the heading and summary already shown for the object, are
+ * skipped. */
 static struct markup list_new_texts(const struct listing *listing, const json_t *was,
                                     const json_t *now, const char *said)
 {
@@ -109,7 +116,8 @@ static void put_object(const struct listing *listing, const char *kind, const js
     html_write(html, "</div></li>\n");
 }
 
-/* Returns the names of the kind's new objects, if it writes no rows for them. */
+/* Writes a list item for each new or changed object of this kind, and returns "". For a kind that
+ * only staff see (staff_kinds), writes nothing and returns the objects' names instead. */
 static const char *put_kind(const struct listing *listing, enum content_kind kind)
 {
     const struct wording *wording = &listing->wording;
