@@ -7,8 +7,9 @@
 #include "core/content/catalogue/errands.h"
 #include "kiosk/app/visit.h"
 
-/* The home screen has no idle timeout that would end a visit, so there a pause of NEXT_VISIT_MS
- * ends it. */
+/* The home screen has no idle timeout that would end a visit, so there a visit counts as ended
+ * after NEXT_VISIT_MS without input. The time in service is stored after WRITE_AFTER_MS at the
+ * latest, so that a power cut loses little. */
 enum { NEXT_VISIT_MS = IDLE_AFTER_S * 1000, WRITE_AFTER_MS = HOUR_S * 1000 };
 
 static void add_item(struct use_visit *visit, enum use_what what, const char *prefix,
@@ -111,9 +112,9 @@ static bool is_printed(const struct app *app, const struct event *event)
             event->job_state == PRINTER_JOB_UNCONFIRMED);
 }
 
-/* Adds the current screen's errand or tile, form and printout to the visit's counts. A tile that
- * opens an errand counts only as that errand, because the tile would reveal an errand's small
- * count, which is hidden. */
+/* Adds the opened guide page (errand) or home tile, the form and the printout to the visit's usage
+ * counts. A tile that opens a guide page is not counted itself: small counts of guide pages are
+ * hidden for privacy, and the tile's count would reveal them. */
 static void watch(struct use_counter *counter, const struct app *app, const struct event *event)
 {
     const struct visit *visit = &app->visit;
@@ -138,7 +139,8 @@ static void watch(struct use_counter *counter, const struct app *app, const stru
     counter->visit.prints += is_printed(app, event);
 }
 
-/* Moves the time in service, and the visit if it has ended, into the entry. */
+/* Moves the counted seconds in service into *out, the entry to be stored. If the visit has ended,
+ * its counts are moved there too, unless the visit was confidential. */
 static void take(struct use_counter *counter, bool has_ended, day_number today,
                  struct use_entry *out)
 {

@@ -37,9 +37,9 @@ struct scene {
     bool is_done, has_more;
 };
 
-/* ---- opening ---- */
+/* ---- setting up a preview ---- */
 
-/* Returns SCREEN_COUNT for a kind without a page. */
+/* Returns the kiosk screen that previews this kind of content, or SCREEN_COUNT if there is none. */
 static enum screen_id screen_of(enum content_kind kind)
 {
     static const struct {
@@ -59,7 +59,8 @@ static enum screen_id screen_of(enum content_kind kind)
     return SCREEN_COUNT;
 }
 
-/* Returns the kind of a row of the content for place 0, and its id for place 1. */
+/* Returns a string from one row of the content, which is [kind, id, object]. `place` is 0 for the
+ * kind and 1 for the id. */
 static const char *read_word(const struct scene_input *input, size_t row, size_t place)
 {
     return json_string_value(json_array_get(json_array_get(input->content, row), place));
@@ -116,7 +117,8 @@ static enum status take_picture(struct scene *scene, const char *hash, const cha
     return hex_decode(hex, bytes, len) ? picture_take(scene->store, hash, bytes, len) : ERR_PARSE;
 }
 
-/* The store gets its rows in the same way as a kiosk's does from the hub. */
+/* Loads the previewed content into the in-memory store. It uses the replication code with which a
+ * real kiosk receives rows from the hub, so that the preview has the same data. */
 static enum status fill_store(struct scene *scene)
 {
     const struct scene_input *input = &scene->input;
@@ -129,7 +131,8 @@ static enum status fill_store(struct scene *scene)
         if (str_equal(kind, content_kind_word(CONTENT_PICTURE))) {
             status = take_picture(scene, id, json_word(object, "bytes"));
         } else if (str_equal(kind, content_kind_word(CONTENT_PLAN))) {
-            /* A merged plan would wait for its picture, which the hub does not send here. */
+            /* A floor plan is inserted directly. Replication would hold it back until its picture
+             * has arrived, and the preview's input does not include that picture. */
             char *body = json_dumps(object, JSON_COMPACT);
             db_run(store_db(scene->store), "INSERT INTO content(kind, id, body) VALUES(?1, ?2, ?3)",
                    "sss", kind, id, body);
@@ -212,7 +215,9 @@ static const struct session_info *find_session(struct scene *scene)
     return NULL;
 }
 
-/* Returns the moment from which visitors are offered the object, or 0. */
+/* Returns when the previewed object becomes available to visitors, so that the preview's clock can
+ * be moved there: when booking or a queue opens, or a notice or seasonal menu starts. Returns 0 if
+ * there is nothing to wait for. */
 static instant find_offer(struct scene *scene)
 {
     const struct scene_input *input = &scene->input;
@@ -283,7 +288,7 @@ bool scene_is_menu(const struct scene *scene)
     return scene->menu != NULL;
 }
 
-/* ---- showing ---- */
+/* ---- showing the previewed screens ---- */
 
 /* Starts the simulated kiosk. It is online, and all the devices that the real kiosk has are
  * working. */
@@ -330,7 +335,8 @@ static bool press(struct scene *scene, const char *id)
     return button != NULL;
 }
 
-/* Shows each page of the current screen. */
+/* Passes each page of the current screen to the callback `scene->visit`, and presses "next" in
+ * between. It stops when the callback returns false or SCENE_PAGES_MAX pages have been shown. */
 static void show_pages(struct scene *scene)
 {
     while (!scene->is_done) {
@@ -375,7 +381,8 @@ static void show_form_page(struct scene *scene, struct form_page page, const cha
     app_back(&scene->app);
 }
 
-/* Every question is shown, also one that only a certain answer brings up. */
+/* Shows each question of the request form and its pages of details. This includes questions that a
+ * visitor sees only after a certain answer, so that the editor can check them all. */
 static void show_questions(struct scene *scene, const struct request_kind *kind)
 {
     app_go(&scene->app, SCREEN_FORM, kind->id);
@@ -390,7 +397,8 @@ static void show_questions(struct scene *scene, const struct request_kind *kind)
     }
 }
 
-/* Gives the app the hub's answer about the taken turns, which a kiosk would ask for. */
+/* Tells the simulated kiosk which time slots of the session are taken. A real kiosk asks the hub
+ * for this; the preview takes the answer from its input. */
 static void answer_turns(struct scene *scene, const struct session_info *session)
 {
     struct lookup_turns *turns = &scene->app.visit.lookup.turns;
@@ -412,7 +420,8 @@ static void show_object(struct scene *scene)
                                              ? catalogue_find_request(&scene->catalogue, input->id)
                                              : NULL;
     if (input->kind == CONTENT_NOTICE) {
-        show_pages(scene); /* A notice is first shown on the home screen. */
+        /* Visitors first see a notice on the home screen, which is the current screen here. */
+        show_pages(scene);
     }
     if (session != NULL) {
         app_go(&scene->app, SCREEN_SESSION, session->id);

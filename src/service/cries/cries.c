@@ -18,11 +18,12 @@
 #include "service/intent/outside.h"
 #include "service/search/crisis_form.h"
 
-/* The kind of timer that marks a resident's text as due to be checked for signs of danger. Its key
- * is the op's row number. */
+/* The kind of timer that marks a resident's text as due to be checked for signs of danger. The
+ * timer's key is the row number of the logged operation that holds the text. */
 #define DUE_UNCHECKED "cry_unchecked"
-/* The prefix of a meta key, followed by a station's id. The value is the end of the last night in
- * which a text without a phone number raised an alarm. */
+/* This prefix and a station's id form a key in the store's metadata. Its value is the end of the
+ * last night in which a resident's text without a phone number raised an alarm, which may happen
+ * only once a night. */
 #define META_NIGHT "cry_night/"
 
 enum { AT_ONCE_S = 1, ARRIVING_S = 5 };
@@ -34,10 +35,10 @@ static void set_mark(struct store *store, int64_t op, instant at)
     due_set(store, DUE_UNCHECKED, key, at);
 }
 
-/* ---- noting the ops that may have a resident's text ---- */
+/* ---- marking the logged operations that may hold a resident's text ---- */
 
-/* Returns whether staff wrote the op's text. Such a text needs no alarm, because staff already know
- * it. */
+/* Returns whether staff wrote the text in this logged operation. A text by staff raises no alarm
+ * even if it tells of danger, because staff already know of that danger. */
 static bool is_written_by_staff(const struct application *a)
 {
     const char *via = row_text(a->body.json, "via");
@@ -85,18 +86,19 @@ static void hear(struct application *a)
     }
 }
 
-/* Postpones the timer by a second. A timer lacks the keys to decrypt the text, so the check is left
- * to cries_catch_up. */
+/* Postpones by a second the timer that marks a text as unchecked for signs of danger. A timer's
+ * handler lacks the keys to decrypt the text, so the mark must stay until cries_catch_up checks
+ * it. */
 static void mark_again(struct store *store, const struct due_row *due, instant now)
 {
     due_set(store, due->kind, due->key, now + AT_ONCE_S);
 }
 
-/* ---- checking one text ---- */
+/* ---- checking one text for signs of danger ---- */
 
-/* Fills in the alarm's id, ticket, kiosk, station and time from the op, and returns false if that
- * fails. The joins are optional: a warden's report names no ticket, and a booking from a phone has
- * no kiosk. */
+/* Fills in the alarm's id, ticket, kiosk, station and time from the logged operation `op`, and
+ * returns false if that fails. The joins are outer joins because a building warden's report names
+ * no ticket, and a booking from a phone has no kiosk. */
 static bool describe(struct store *store, int64_t op, struct alarm *out)
 {
     struct query *row =
@@ -116,8 +118,9 @@ static bool describe(struct store *store, int64_t op, struct alarm *out)
     return is_found;
 }
 
-/* Returns whether the text already has an alarm, was read, or its request was taken since. That can
- * happen while the text waits at an offline kiosk or for the morning. */
+/* Returns whether staff already know of the text in operation `op`: it has an alarm, it was read,
+ * or staff have since taken its request. That can happen when the check is late, because the kiosk
+ * was offline or the alarm was put off until the morning. */
 static bool is_known_to_staff(struct store *store, int64_t op, const struct alarm *cry)
 {
     struct alarm own;
@@ -144,7 +147,8 @@ static bool has_number_in(const json_t *person)
     return is_written || row_text(person, "phone")[0] != '\0';
 }
 
-/* Returns the ticket's next op after the row `after` that may have a text by the resident, or 0. */
+/* Returns the row number of the ticket's first logged operation after `after` that may hold a text
+ * by the resident, or 0 if there is none. */
 static int64_t find_next_text(struct store *store, const char *ticket, int64_t after)
 {
     return db_int(store->db, 0,
@@ -171,8 +175,8 @@ static bool has_number(struct store *store, const struct hub_keys *keys, const c
     return has;
 }
 
-/* Allows one alarm per station and night for texts without a phone number. Returns 0 if the alarm
- * may be raised now, and otherwise the morning until which it must wait. */
+/* Limits the alarms about residents' texts without a phone number to one per station and night.
+ * Returns 0 if the alarm may be raised now, and otherwise the morning until which it must wait. */
 static instant use_up_night(struct store *store, const char *station, instant now)
 {
     char key[sizeof META_NIGHT + KIOSK_ID_SIZE];
@@ -189,8 +193,9 @@ static instant use_up_night(struct store *store, const char *station, instant no
     return 0;
 }
 
-/* Raises an alarm for the text, unless its ticket has an untaken one. The calls to staff for that
- * alarm, and for the station's other untaken alarms about texts, are renewed. */
+/* Raises the alarm `cry` about a resident's text, unless its ticket already has an alarm that no
+ * staff member has taken. Staff are called again about that untaken alarm, and about the station's
+ * other untaken alarms of the same kind. */
 static void call_staff(struct store *store, struct alarm *cry, instant now)
 {
     bool has_joined = false;
@@ -220,7 +225,8 @@ static bool tells_of_danger(struct store *store, int64_t op, const json_t *perso
     return is_so;
 }
 
-/* Appends the keys of the ticket's texts that wait for the morning. */
+/* Appends to `marks` the timer keys of the earlier texts on the same ticket as operation `op` whose
+ * alarm was put off until the morning, so that they are checked again now. */
 static void put_deferred(struct store *store, int64_t op, instant now, struct buf *marks)
 {
     struct query *row = db_query(store->db,
@@ -235,9 +241,9 @@ static void put_deferred(struct store *store, int64_t op, instant now, struct bu
     }
 }
 
-/* Checks the text whose key is at offset `at` in `marks`, and returns whether it tells of a danger
- * unknown to staff. If the text gives a phone number, the ticket's texts that were postponed for
- * lack of one are appended to `marks`. */
+/* Checks the resident's text whose timer key is at offset `at` in `marks`, and returns whether it
+ * tells of a danger unknown to staff. At night an alarm may be put off for lack of a phone number;
+ * if this text gives one, the ticket's texts that were put off are appended to `marks`. */
 static bool check(struct store *store, const struct hub_keys *keys, struct buf *marks, size_t at,
                   instant now)
 {

@@ -34,12 +34,14 @@ void by_service_note(struct draft *draft, const struct catalogue *catalogue, con
     }
 }
 
-/* How the service that opened a form applies to the request: not at all, openly, or through an
- * answer that is personal data. */
+/* A visitor can reach a form through a service with its own name and fee. The service then no
+ * longer applies to the request (OFF), may be shown with it (OPEN), or must be hidden because it
+ * would reveal an answer that is personal data (PERSONAL). */
 enum bearing { SERVICE_IS_OFF, SERVICE_IS_OPEN, SERVICE_IS_PERSONAL };
 
-/* Returns how the draft's service applies to the request. A service may preset one answer; a
- * visitor who has changed that answer no longer asks for the service. */
+/* Returns whether the service through which the visitor opened the form still applies, and whether
+ * it may be shown. A service may preset one answer; a visitor who has changed that answer no longer
+ * asks for the service. */
 static enum bearing find_bearing(const struct draft *draft, const struct request_kind *kind)
 {
     size_t field = 0, option = 0;
@@ -78,9 +80,9 @@ static void put_pair(const char *key, enum msg label, const char *words, const c
     buf_putc(out, ']');
 }
 
-/* Appends the service's name and fee where they differ from the form's. If they would reveal a
- * personal answer, the name is omitted and a differing fee is written as empty, so that the form's
- * fee is not shown instead. */
+/* Appends to the request's JSON the name and fee of the service that opened the form, where they
+ * differ from the form's own. If they would reveal a personal answer, the name is omitted and a
+ * differing fee is written as empty, so that the form's fee is not shown instead. */
 void by_service_put_shown(const struct draft *draft, const struct request_kind *kind,
                           struct buf *out)
 {

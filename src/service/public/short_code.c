@@ -8,9 +8,9 @@
 #include "core/store/records/query.h"
 #include "service/staff_api/token.h"
 
-/* A short code still finds its ticket for this long after the ticket has ended. The limit makes
- * guessing hard: with 1,000 tickets of three codes each, one guess in 33,000 succeeds, and a kiosk
- * allows 30 an hour. */
+/* The eight-digit code on a slip finds its ticket for this long after the ticket has ended. Expiry
+ * keeps valid codes rare and so hard to guess: with 1,000 tickets of three codes each, one guess in
+ * 33,000 succeeds, and a kiosk allows 30 guesses an hour. */
 enum { HOLDS_S = 30 * DAY_S };
 
 static bool is_current(struct store *store, const char *number, instant now,
@@ -25,7 +25,9 @@ static bool is_current(struct store *store, const char *number, instant now,
     buf_fini(&json);
     arena_fini(&arena);
     instant over_at = view.is_request ? view.closed_at : view.ends_at;
-    size_t n = query_dates(store, number, dates); /* The first date may have been refused. */
+    /* One slip can book several dates. If the first date was refused, `number` has no ticket of its
+     * own, but the other dates keep the slip valid. */
+    size_t n = query_dates(store, number, dates);
     *verdict = booking_slip_verdict(booking_status_of(view.state));
     if (n > 0 && dates[n - 1].ends_at > over_at) {
         over_at = dates[n - 1].ends_at;

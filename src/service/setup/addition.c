@@ -1,4 +1,5 @@
-/* Makes the objects that an installer has taken, and adds them to the station's content. */
+/* Builds the content objects for the example programmes that were chosen with installer_take, and
+ * adds them to a copy of the station's content. */
 #include <string.h>
 
 #include "base/str.h"
@@ -11,13 +12,15 @@
 #include "service/setup/installer.h"
 #include "service/setup/tree.h"
 
-/* ---- one example as the station gets it ---- */
+/* ---- turning a shipped example into an object of the station ---- */
 
 struct making {
     const struct installer *installer;
     struct example *example;
-    bool with_new;  /* False: the object is made without the programmes being installed. */
-    json_t *reused; /* may be NULL */
+    /* If false, links to the objects being installed now are left out of the result. */
+    bool with_new;
+    /* Collects KIND/ID of the station's existing objects that the result refers to. May be NULL. */
+    json_t *reused;
 };
 
 static const char *reword(const struct examples *examples, const char *text)
@@ -34,7 +37,9 @@ static const char *reword(const struct examples *examples, const char *text)
     return text;
 }
 
-/* Returns NULL for a reference to an object that the station does not have. */
+/* Returns the station's version of a text in a shipped example. A reference becomes the target's id
+ * at the station, or NULL if the station lacks the target. Other texts get the word replacements of
+ * programmes.yaml. */
 static const char *make_text(const struct making *making, const struct node *node)
 {
     const struct examples *examples = making->installer->examples;
@@ -56,7 +61,9 @@ static const char *make_text(const struct making *making, const struct node *nod
     return target->own;
 }
 
-/* Returns NULL if nothing is left of the node. An entry goes with any link of its own. */
+/* Copies a node of a shipped example for the station, and returns NULL if nothing is left of it. A
+ * nested mapping is dropped whole if it refers to an object that the station lacks, or if the
+ * objects named under its `with` key are missing. */
 static struct node *make_node(const struct making *making, const struct node *node)
 {
     struct arena *arena = making->installer->examples->arena;
@@ -85,7 +92,7 @@ static struct node *make_node(const struct making *making, const struct node *no
     return made->first != NULL ? made : NULL;
 }
 
-/* Whether make_node has changed no text and dropped no node. */
+/* Returns whether the copy `made` still has every node and text of the original `node`. */
 static bool is_unchanged(const struct node *node, const struct node *made)
 {
     if (made == NULL || node->kind == NODE_SCALAR) {
@@ -100,7 +107,9 @@ static bool is_unchanged(const struct node *node, const struct node *made)
     return true;
 }
 
-/* Finding an example's references reads it, and that object serves if the station's is the same. */
+/* Returns the shipped example as a JSON object of the station. The first search for the example's
+ * references parses it anyway, so that result is reused if adapting it to the station changes
+ * nothing. */
 static json_t *make_object(struct making making)
 {
     const struct examples *examples = making.installer->examples;
@@ -121,7 +130,7 @@ json_t *installer_make_object(const struct installer *installer, struct example 
     return make_object((struct making){installer, example, true, NULL});
 }
 
-/* ---- growing an object that the station has ---- */
+/* ---- adding links to new objects to an object that the station already has ---- */
 
 static bool is_same_entry(const json_t *a, const json_t *b)
 {
@@ -145,7 +154,9 @@ static json_t *find_entry(const json_t *list, const json_t *entry)
     return NULL;
 }
 
-/* Adds to `own` what `now` has and `was` lacks, so that nothing returns that staff have removed. */
+/* Adds to the station's value `own` the entries and keys that the shipped example has with the new
+ * programmes (`now`) but not without them (`was`). Entries that are in `was` are not added, because
+ * staff may have removed them on purpose. */
 static void grow(json_t *own, const json_t *was, const json_t *now)
 {
     const char *key;
@@ -254,7 +265,8 @@ static void grow_object(const struct installer *installer, struct example *examp
         add_tiles(json_object_get(own, KEY_ORDER), json_object_get(was, KEY_ORDER),
                   json_object_get(now, KEY_ORDER), addition->left_out);
     } else if (example->section->kind != CONTENT_SERVICE) {
-        /* A service keeps its action, because its `ref` means nothing without its `target`. */
+        /* An existing service is not extended, because grow() could add a `ref` key that does not
+         * fit the service's own `target`. */
         grow(own, was, now);
     }
     put_object(addition, example, own);
@@ -262,7 +274,7 @@ static void grow_object(const struct installer *installer, struct example *examp
     json_decref(now);
 }
 
-/* ---- a new object ---- */
+/* ---- adding an object that the station does not have yet ---- */
 
 static bool is_taken(const json_t *content, const char *key, const char *word)
 {
@@ -277,7 +289,9 @@ static bool is_taken(const json_t *content, const char *key, const char *word)
     return false;
 }
 
-/* Stock is counted by its group, and a queue's numbers begin with its letter. */
+/* Changes the last character of the object's value for `key` to one of `letters` until no other
+ * object has that value. Otherwise two items with one `group` would share their stock, and two
+ * queues with one `letter` would issue the same numbers. */
 static void make_distinct(const json_t *content, json_t *object, const char *key,
                           const char *letters, struct arena *arena)
 {
@@ -348,7 +362,8 @@ static void add_records(const struct installer *installer, json_t *content)
         const struct installed installed =
             installed_describe(&done, &(struct programme){.key = takes->key, .takes = takes});
         installed_record(&installed, installer->station, content);
-        /* What the station had before may be of any edition. */
+        /* The current edition (version of the shipped examples) is recorded only if the programme's
+         * main object is new. An object that the station already had may be older. */
         if (installed.objects_len > 0 && installed.objects[0].example != NULL &&
             installed.objects[0].example->is_new &&
             node_int(installer->examples->plan, "edition", &edition)) {

@@ -7,8 +7,9 @@
 #include "core/content/diff/shared.h"
 #include "core/content/diff/words.h"
 
-/* An object of these kinds that belongs to no programme is listed as a programme of its own. A
- * service comes first, so that the form or event that it leads to is listed with it. */
+/* An object of these kinds that belongs to no programme is listed as a programme of its own.
+ * Services are first in this array, so that the form or event that a service opens is listed with
+ * the service and not separately. */
 static const enum content_kind offered_kinds[] = {CONTENT_SERVICE, CONTENT_SERIES,   CONTENT_ROOM,
                                                   CONTENT_REQUEST, CONTENT_LENDABLE, CONTENT_SUPPLY,
                                                   CONTENT_QUEUE,   CONTENT_AMENITY,  CONTENT_GIFT,
@@ -18,10 +19,14 @@ struct listing {
     const struct installer *installer;
     struct arena *arena;
     struct installed_list list;
-    json_t *listed; /* the set of the names of all objects that a row has */
-    /* These spare each row a search of all content and of all examples. */
-    json_t *few;      /* the content's records of programmes, and its forms that replace one */
-    json_t *examples; /* the set of the ids of the objects that come from an example */
+    /* The set of KIND/ID of the objects that already belong to a listed programme. */
+    json_t *listed;
+    /* The next two fields are indexes, so that describing a programme need not search all content
+     * and all shipped examples. */
+    /* Only the records of installed programmes, and the forms that replace a shared form. */
+    json_t *few;
+    /* The set of the ids of the objects that were made from a shipped example. */
+    json_t *examples;
 };
 
 static const char *name_example(const struct installer *installer, const struct example *example)
@@ -41,7 +46,8 @@ static void add_name(json_t *names, const char *name)
     }
 }
 
-/* Returns KIND/ID of the station's objects for what the programme takes. The caller owns it. */
+/* Returns a JSON array with KIND/ID of the station's object for each shipped example that the list
+ * `takes` names or depends on. The caller owns the array. */
 static json_t *name_objects(const struct installer *installer, const struct node *takes)
 {
     json_t *names = json_array();
@@ -96,7 +102,8 @@ static struct installed_object describe_object(const struct listing *listing, co
                                      example, json_word(json, "station")[0] == '\0'};
 }
 
-/* Whether the object is a shared form of which the station has its own version. */
+/* Returns whether the named object is a form shared by all stations that this station has replaced
+ * with its own version. */
 static bool is_replaced(const struct listing *listing, const char *name)
 {
     const struct installer *installer = listing->installer;
@@ -105,7 +112,8 @@ static bool is_replaced(const struct listing *listing, const char *name)
            shared_find_own(listing->few, installer->station, json_word(form, "id")) != NULL;
 }
 
-/* Takes `names`, and adds those in the programme's record. */
+/* Describes the installed programme `key`. Its objects are those in `names` (as KIND/ID) and those
+ * in its stored installation record, as far as they still exist. Takes ownership of `names`. */
 static struct installed describe(const struct listing *listing, const char *key, json_t *names)
 {
     const struct installer *installer = listing->installer;
@@ -140,7 +148,9 @@ struct installed installed_describe(const struct installer *installer,
     return row;
 }
 
-/* The first object of a programme decides whether it runs, whatever its record says. */
+/* Returns whether the station offers the named object: it exists, and is not a shared form that the
+ * station has replaced or declined. Callers use this on a programme's first object to tell whether
+ * the programme is running. */
 static bool is_offered(const struct listing *listing, const char *name)
 {
     const struct installer *installer = listing->installer;
@@ -154,7 +164,8 @@ static void add_row(struct listing *listing, struct installed row, bool is_stopp
 {
     row.is_stopped = is_stopped;
     for (size_t i = 0; i < row.objects_len; i++) {
-        /* What a stopped programme has left behind is still on the screens, so it needs a row. */
+        /* An object of a stopped programme that visitors still see is not marked as listed, so that
+         * add_unlisted gives it an entry of its own. */
         if (!is_stopped || !is_offered(listing, row.objects[i].name)) {
             json_object_set_new(listing->listed, row.objects[i].name, json_true());
         }
@@ -162,8 +173,9 @@ static void add_row(struct listing *listing, struct installed row, bool is_stopp
     listing->list.all[listing->list.len++] = row;
 }
 
-/* An example with `with` comes by itself and belongs to no single programme, so it is listed here.
- */
+/* Lists the basic content that every station gets. This includes the shipped examples with a `with`
+ * key, because they are installed automatically beside other objects and belong to no single
+ * programme. */
 static void add_always(struct listing *listing)
 {
     const struct installer *installer = listing->installer;
@@ -188,7 +200,8 @@ static void add_programme(struct listing *listing, const struct programme *progr
     }
 }
 
-/* These are the stopped programmes, and those that only their record identifies. */
+/* Lists the programmes that have an installation record but are not listed yet: stopped ones, and
+ * running ones that were not recognised from the shipped examples. */
 static void add_recorded(struct listing *listing)
 {
     const struct installer *installer = listing->installer;
@@ -214,7 +227,8 @@ static void add_unlisted(struct listing *listing, const char *kind)
     for (size_t i = 0; i < json_array_size(all); i++) {
         const json_t *object = json_array_get(all, i);
         const char *id = json_word(object, "id"), *name = arena_printf(arena, "%s/%s", kind, id);
-        /* A declined form that the product ships comes back with a programme on offer. */
+        /* A form that the station has declined is listed as stopped, unless the product ships that
+         * form: staff get a shipped form back by installing its programme. */
         if (json_object_get(listing->listed, name) == NULL &&
             (is_offered(listing, name) ||
              (!is_replaced(listing, name) &&

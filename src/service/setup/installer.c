@@ -1,4 +1,5 @@
-/* Works out which examples a station has, and which ones a programme brings. */
+/* Works out which of the shipped example objects a station already has, and which ones must be
+ * added to install a programme. */
 #include "service/setup/installer.h"
 
 #include <string.h>
@@ -10,10 +11,10 @@
 #include "service/setup/origin.h"
 #include "service/setup/tree.h"
 
-/* An id that is used already gets this and a number. */
+/* If a new object's id is already in use, this suffix and a number are appended, as in "-v2". */
 #define AGAIN "-v"
 
-/* ---- ids ---- */
+/* ---- choosing ids for new objects ---- */
 
 static const char *find_stem(const struct examples *examples, const struct example *example)
 {
@@ -23,7 +24,8 @@ static const char *find_stem(const struct examples *examples, const struct examp
                                                                       : example->id;
 }
 
-/* Ids count across stations, and old records keep the id of a retired object. */
+/* Returns whether a new object of this kind must avoid `id`. Ids must be unique across all
+ * stations, and the id of a removed object stays reserved because old records still refer to it. */
 static bool is_used(const struct installer *installer, enum content_kind kind, const char *id)
 {
     const struct examples *examples = installer->examples;
@@ -66,9 +68,11 @@ static const char *make_id(const struct installer *installer, const struct examp
     return id;
 }
 
-/* ---- what the station has ---- */
+/* ---- finding the shipped examples that the station already has ---- */
 
-/* A station has one menu for each audience, and one object of some sections. */
+/* Returns the key by which a station's object is matched to a shipped example: its section and id.
+ * A menu is matched by its audience instead of its id, and the section alone is enough where a
+ * station has only one object of it. */
 static const char *name_role(struct arena *arena, const struct section *section,
                              const char *audience, const char *id)
 {
@@ -79,7 +83,8 @@ static const char *name_role(struct arena *arena, const struct section *section,
                                                       : id);
 }
 
-/* Undoes make_id. Returns NULL for an id that it has not made. */
+/* Returns `id` without the station's prefix and the suffix such as "-v2" that make_id adds. Returns
+ * NULL if `id` does not begin with that prefix. */
 static const char *strip_id(const struct installer *installer, const char *id)
 {
     size_t len = strlen(installer->station);
@@ -95,7 +100,9 @@ static const char *strip_id(const struct installer *installer, const char *id)
     return stem;
 }
 
-/* Content that was written from the example files has the examples' own ids. */
+/* Returns a map from each object's matching key (see name_role) to its id, for finding the shipped
+ * examples that the station has. An id with the station's prefix is preferred; content loaded from
+ * the example files has ids without it. */
 static json_t *list_roles(const struct installer *installer)
 {
     const struct examples *examples = installer->examples;
@@ -166,7 +173,7 @@ bool installer_has(const struct installer *installer, const struct programme *pr
     return installer_holds(installer, programme->takes, false);
 }
 
-/* ---- references ---- */
+/* ---- references between examples ---- */
 
 struct example *installer_resolve(const struct examples *examples,
                                   const struct reference *reference)
@@ -179,7 +186,9 @@ struct example *installer_resolve(const struct examples *examples,
     return example;
 }
 
-/* The checker knows which keys are references. Its complaints come when the content is whole. */
+/* Parses the example with the content checker, which also finds its references to other objects,
+ * and returns it as JSON. The checker's errors are ignored here, because the complete content is
+ * checked later. */
 json_t *installer_read_example(const struct examples *examples, struct example *example)
 {
     struct checker checker = examples_make_checker(examples);
@@ -202,11 +211,12 @@ const struct reference *installer_find_reference(const struct examples *examples
     return one;
 }
 
-/* ---- taking ---- */
+/* ---- selecting the examples that a programme needs ---- */
 
 struct gathering {
     const struct examples *examples;
-    bool is_for_missing; /* Gathering stops at the examples that the station has. */
+    /* If true, examples that the station already has are skipped, and so are their references. */
+    bool is_for_missing;
     struct need *needs;
 };
 

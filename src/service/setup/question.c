@@ -10,7 +10,8 @@
 
 enum { CHOICES_MAX = 96, FIFTH_WEEK = 5 };
 
-/* A question, with the part of an object that has its keys. */
+/* A setup question and the place where its answer is stored: the member `key` of the JSON value
+ * `holder`. */
 struct slot {
     const struct question *question;
     json_t *holder;
@@ -122,7 +123,8 @@ static json_t *parse_value(struct slot slot, const char *typed, const char **pro
                           problem);
 }
 
-/* Returns whether `value` has a past day that the old value `was` did not have. */
+/* Returns whether `value`, a date or a list of dates, has a date before today that was not already
+ * in the old list `was`. */
 static bool adds_past_day(const json_t *was, const json_t *value, day_number today)
 {
     bool does = json_day(value) != 0 && json_day(value) < today &&
@@ -229,8 +231,9 @@ static const char *read_hours(struct slot slot)
                               rhythm_say_clock(slot.arena, times.ends_s));
 }
 
-/* Parses one span of hours into *out, and returns the problem or NULL. Spaces are removed first, so
- * that they are not read as separating spans. */
+/* Parses one range of hours, such as "9:00 - 11:00", into *out, and returns an error message or
+ * NULL. Spaces are removed first, because the parser would take them as separating several
+ * ranges. */
 static const char *read_span(struct slot slot, const char *typed, struct opening_span *out)
 {
     char *joined = arena_strdup(slot.arena, typed), *end = joined;
@@ -269,7 +272,7 @@ static const char *write_hours(struct slot slot, const char *typed)
                : NULL;
 }
 
-/* ---- answers that depend on the hours ---- */
+/* ---- answers that are computed from an event's start and end times ---- */
 
 json_int_t question_count_turns(const json_t *event, struct arena *arena)
 {
@@ -387,7 +390,7 @@ static const char *write_length(struct slot slot, const char *typed)
     return NULL;
 }
 
-/* ---- any type ---- */
+/* ---- reading and writing the answer to a question of any type ---- */
 
 static const struct {
     const char *word;
@@ -431,8 +434,9 @@ const char *question_read(const struct question *question, const json_t *object,
 const char *question_write(const struct question *question, json_t *object)
 {
     const char *typed = question->typed != NULL ? question->typed : "";
-    /* These types are written even if the answer is unchanged, because their values depend on the
-     * hours. */
+    /* The number of time slots and a deadline on the evening before are computed from the event's
+     * hours. They are written even if the answer is unchanged, because the hours may have
+     * changed. */
     if (question->type == QUESTION_TURNS || question->type == QUESTION_EVE) {
         return types[question->type].write(find_slot(question, object), typed);
     }
@@ -479,8 +483,9 @@ const char *question_say(const struct question *question, const json_t *object)
     }
 }
 
-/* Lists the choices of recurrence, and returns their number. Rare ones are listed only if they are
- * the current answer. Combinations of weekdays are left out, as they have checkboxes. */
+/* Fills `all` with the choices for how an event repeats, and returns their number. Rare ones (a
+ * fifth week, a quarter's end) are listed only if they are the current answer. Combinations of
+ * weekdays are left out, because the form has checkboxes for them. */
 static size_t list_rhythms(const struct question *question, struct question_choice *all)
 {
     struct arena *arena = question->examples->arena;

@@ -1,5 +1,5 @@
-/* Copies the content of a model station for a new station, and points the references at the
- * copies. */
+/* Copies the content of an existing station, called the model, for a new station. References
+ * between the copied objects are changed to point at the copies. */
 #include "service/setup/second.h"
 
 #include <stdlib.h>
@@ -13,7 +13,8 @@
 #include "core/content/load/key_forms.h"
 #include "service/setup/kinds.h"
 
-/* Without one of these keys, a tile or service leads nowhere and a figure counts something else. */
+/* An entry or object that loses the reference under one of these keys is removed whole, because a
+ * tile or service would then lead nowhere, and a statistic would count something else. */
 static const char essential_keys[] = "ref holds ways of share_of";
 
 bool second_lists(const struct second_station *second, const char *table,
@@ -33,10 +34,11 @@ static const char *name_target(const struct second_station *second, const char *
                         strchr(name, '/'));
 }
 
-/* ---- references ---- */
+/* ---- pointing references at the copied objects ---- */
 
-/* Looks up an id of any of these kinds in `fates`. Returns the copy's id, JSON null if the object
- * is left out, or NULL if `fates` does not list it. */
+/* `fates` maps KIND/ID of an original object to the id of its copy, or to JSON null if it is not
+ * copied. Returns the entry for `id` under any kind in the bit set `kinds`, or NULL if there is
+ * none. */
 static json_t *find_fate(const json_t *fates, uint64_t kinds, const char *id)
 {
     json_t *fate = NULL;
@@ -47,8 +49,9 @@ static json_t *find_fate(const json_t *fates, uint64_t kinds, const char *id)
     return fate;
 }
 
-/* Replaces each reference in `object` by its entry in `fates`. The content checker is run to find
- * out which values are references. */
+/* Replaces each reference in `object` by its entry in `fates`: the id of the target's copy, or JSON
+ * null if the target is not copied. The content checker is run to find out which values are
+ * references. */
 static void redirect_references(const struct second_station *second, json_t *object,
                                 const struct rule *rule, const json_t *fates)
 {
@@ -97,8 +100,9 @@ static bool prune(json_t *value, const struct rule *rule, bool is_root)
     return !json_is_null(value) && (left == len || (left > 0 && left >= (size_t)rule->min));
 }
 
-/* Redirects the references of the new station's objects, and takes ownership of `fates`. An object
- * that loses an essential reference is removed too, and this repeats until none is. */
+/* Changes the references in the new station's objects as `fates` says (old target to new id, or to
+ * null), and frees `fates`. An object that loses a required reference is removed, and the loop
+ * repeats to clear the references to that object. */
 static void apply_fates(const struct second_station *second, json_t *content, json_t *fates)
 {
     while (json_object_size(fates) > 0) {
@@ -140,7 +144,7 @@ void second_leave_out(const struct second_station *second, json_t *content, cons
     apply_fates(second, content, fates);
 }
 
-/* ---- objects ---- */
+/* ---- copying the objects ---- */
 
 /* Returns the id for a copy: the old id with the new station's prefix, or a hash if that is too
  * long or taken. The rest of the id is kept because updates recognise built-in examples by it. */
@@ -172,8 +176,8 @@ static json_t *copy_one(const struct second_station *second, const struct sectio
     return object;
 }
 
-/* Points each errand's `replaces` list at the copies. The content checker does not treat these ids
- * as references, so they are handled separately. */
+/* Changes the ids in each guide page's `replaces` list to the ids of the copied pages. The content
+ * checker does not treat these ids as references, so redirect_references misses them. */
 static void redirect_replaced(json_t *objects, const json_t *fates)
 {
     const char *name;
@@ -209,7 +213,9 @@ bool second_begin(struct second_station *second, const struct examples *examples
         if (section == NULL || !str_equal(json_word(old, "station"), model)) {
             continue;
         }
-        /* An id with a meaning, such as a message's key, can belong to one station only. */
+        /* An object is not copied if updates.yaml lists its section as specific to one station, or
+         * if its id has a meaning, such as a message's key, so that a copy could not get another
+         * id. */
         bool stays = kinds_list_has(yaml_get(second->rules, "own"), section->key) ||
                      editable_has_chosen_id(section->kind);
         const char *own = stays ? NULL : make_id(second, json_word(old, "id"), used);

@@ -32,9 +32,12 @@ struct fact_search {
     const struct setup_answers *answers;
     struct arena *arena;
     enum lang lang;
-    json_t *shipped; /* has each text of the examples as a key */
-    json_t *names;   /* has each name of the model's places and people as a key */
-    json_t *asked;   /* has the field of each question as a key */
+    /* The set of all texts in the shipped examples. */
+    json_t *shipped;
+    /* The set of the names and phone numbers of the station being copied. */
+    json_t *names;
+    /* The set of the form field names of the questions so far, to avoid duplicates. */
+    json_t *asked;
     /* The object that is being searched, and its questions so far. */
     struct example *example;
     const char *key;
@@ -46,11 +49,12 @@ struct fact_place {
     const char *path;
     const struct shape *shape;
     const char *key;
-    /* Whether the rule tables "facts" and "local" list this value's key or an enclosing key. */
+    /* Whether updates.yaml lists this value's key, or an enclosing key, under "facts" (the manager
+     * always reviews the value) or "local" (reviewed unless it is a shipped text). */
     bool is_fact, is_local;
 };
 
-/* ---- which texts are about the model ---- */
+/* ---- finding texts that apply only to the station being copied ---- */
 
 static void gather_shipped(json_t *texts, const struct node *node)
 {
@@ -101,7 +105,8 @@ static void prepare_search(struct fact_search *search)
     }
 }
 
-/* Returns where the text first has these words from `at` on, or NULL, and sets their length. */
+/* Returns the first occurrence of `words` in `text` at or after `at`, or NULL. Sets *len to the
+ * length of the match. */
 static const char *find_words(const char *text, const char *at, const char *words, size_t *len)
 {
     while (*at != '\0' && (*len = mention_read_words(text, at, words)) == 0) {
@@ -165,10 +170,11 @@ static const char *suggest_text(const struct fact_search *search, const char *te
     return text;
 }
 
-/* ---- questions ---- */
+/* ---- making the questions for the manager ---- */
 
-/* Adds a question about the value at `place`. The form field's name includes a hash of the model
- * station's value, so an answer is ignored if that value has changed since. */
+/* Adds a question that lets the manager review the copied value at `place`. The form field's name
+ * includes a hash of the original station's value, so an answer is ignored if that value has
+ * changed since the form was shown. */
 static void ask(struct fact_search *search, struct fact_place place, enum question_type type,
                 const json_t *object)
 {
@@ -205,8 +211,9 @@ static void ask(struct fact_search *search, struct fact_place place, enum questi
     }
 }
 
-/* Adds a question if this text may be true only of the model station. An English text that names
- * the model is removed, because the manager reviews only the Chinese. */
+/* Adds a question for the manager if this text may be true only of the station being copied (the
+ * model). An English translation that names that station is removed, because the manager reviews
+ * only the Chinese. */
 static void search_text(struct fact_search *search, struct fact_place place, json_t *object,
                         json_t *value)
 {
@@ -234,7 +241,8 @@ static void search_members(struct fact_search *search, struct fact_place outer,
             json_tree_extend_path(search->arena, outer.path, rule->key), shape, rule->key,
             outer.is_fact || (is_root && second_lists(search->second, "facts", section, rule->key)),
             outer.is_local || second_lists(search->second, "local", section, rule->key)};
-        /* The question about the hours also covers their end, and a service's `when`. */
+        /* The question about `starts` asks for the whole range of hours. So `ends` needs no
+         * question of its own, and neither does a service's `when` text. */
         bool is_covered = is_root && key_list_has("ends when", rule->key) &&
                           json_object_get(object, "starts") != NULL &&
                           (rule->type == VALUE_CLOCK || section->kind == CONTENT_SERVICE);
@@ -281,14 +289,16 @@ static void search_value(struct fact_search *search, struct fact_place place,
     }
 }
 
-/* Collects the questions about one copied object. A service without dates has its days and hours
- * only as text, so they are unpacked for the questions and packed again afterwards. */
+/* Collects the questions for the manager about one copied object. A service stores its days and
+ * hours only as a sentence, so rhythm_unpack turns that into keys for the questions, and
+ * rhythm_pack restores it afterwards. */
 static void search_object(struct fact_search *search, const char *name, json_t *object)
 {
     const struct examples *examples = search->second->examples;
     struct section *section = arena_alloc(search->arena, sizeof *section);
     *section = *section_of_name(&examples->sections, name);
-    /* A form for staff only is stored as a kind of its own. */
+    /* A staff-only form shares its section with other forms, but is stored under the kind
+     * CONTENT_JOT, so this copy of the section gets that kind. */
     section->kind =
         copy_is_of_kind(name, content_kind_word(CONTENT_JOT)) ? CONTENT_JOT : section->kind;
     const struct shape *event = section_of_kind(&examples->sections, CONTENT_SERIES)->shape;
@@ -308,7 +318,7 @@ static void search_object(struct fact_search *search, const char *name, json_t *
     }
 }
 
-/* ---- parts ---- */
+/* ---- grouping the questions into the parts of the review form ---- */
 
 /* Returns a copy of `part` with the questions in `found`, and empties `found`. */
 static struct second_part *make_part(const struct fact_search *search, struct second_part part,
@@ -386,8 +396,9 @@ struct second_part *second_list_parts(const struct second_station *second,
     return offers;
 }
 
-/* Copies the answer from the errand `answered` to every copied errand that had the same text at the
- * question's path. */
+/* Copies the manager's answer from the guide page `answered` to every other copied guide page that
+ * had the same text at the question's path, because the question was asked only once for all of
+ * them. */
 static void spread_answer(const struct second_station *second, const struct question *question,
                           const json_t *answered, json_t *content)
 {

@@ -38,10 +38,11 @@ const char *setup_find_started(struct store *store, const char *name, bool is_fi
                : id;
 }
 
-/* ---- ids ---- */
+/* ---- choosing the new station's id ---- */
 
-/* The ids of the station's objects begin with its own, so no id may begin with it yet. A station
- * that has left the content may still have staff and kiosks. */
+/* Returns whether a new station must avoid `id`. Its objects' ids will begin with `id`, so no
+ * existing id may do so. Stations that were removed from the content count too, because they may
+ * still have staff and kiosks. */
 static bool is_id_used(struct store *store, const struct examples *examples, const char *id)
 {
     const char **stations = NULL;
@@ -66,7 +67,7 @@ const char *setup_make_id(const struct examples *examples, const char *name)
     }
 }
 
-/* ---- content ---- */
+/* ---- the new station's content before it gets programmes ---- */
 
 static void add_tree(struct arena *arena, struct buf *trees, const char *station, const char *key,
                      const struct node *value)
@@ -76,7 +77,9 @@ static void add_tree(struct arena *arena, struct buf *trees, const char *station
     buf_append(trees, &tree, sizeof tree);
 }
 
-/* The checker takes a single object where a list belongs, so each object is a tree of its own. */
+/* Appends the new station's first content to `trees`: its settings, a placeholder menu and, for the
+ * first station, the content that all stations share. Each object gets its own tree, since the
+ * content checker accepts a single object in place of a list. */
 static void add_trees(const struct examples *examples, const struct setup_order *order,
                       const char *station, struct buf *trees)
 {
@@ -100,7 +103,8 @@ static void add_trees(const struct examples *examples, const struct setup_order 
     }
 }
 
-/* Returns the shared content with the station, or NULL. */
+/* Returns the new station's content without any programmes: its settings and the content that all
+ * stations share. Returns NULL if that content fails the checks. */
 static json_t *make_bare(const struct examples *examples, const struct setup_order *order,
                          const char *station)
 {
@@ -144,15 +148,17 @@ static bool is_sound(const struct examples *examples, const json_t *bare, const 
     return problems.errors == 0;
 }
 
-/* ---- programmes ---- */
+/* ---- installing the new station's programmes ---- */
 
 struct builder {
     const struct setup_order *order;
     struct station_kinds kinds;
     const struct station_kind *kind;
     struct installer installer;
-    struct node *taken;          /* the names of all that the programmes take */
-    struct questions *questions; /* of the order's programmes that were taken */
+    /* The names of all shipped examples that the installed programmes list. */
+    struct node *taken;
+    /* The setup questions of each chosen programme that was installed. */
+    struct questions *questions;
     size_t questions_len;
 };
 
@@ -177,7 +183,8 @@ static bool take_kind(struct builder *builder)
         }
         if (key == home) {
             struct example *menu = examples_find(examples, one->takes->first->text, NULL);
-            /* Other requests may share the example's tree. */
+            /* The menu's tree is copied before it is changed, because other HTTP requests may be
+             * using the same parsed example. */
             menu->node = tree_append(examples->arena, tree_make(examples->arena, NODE_LIST), NULL,
                                      menu->node);
             menu->has_references = false;
@@ -210,7 +217,9 @@ static void take_chosen(struct builder *builder)
     }
 }
 
-/* The station declines each shared form that no programme takes, so nothing links to it. */
+/* Marks as declined for the new station each form that all stations share but none of its
+ * programmes uses, so that nothing links to that form. Forms for staff and for messages are
+ * kept. */
 static void decline_other_forms(const struct builder *builder, json_t *content)
 {
     const struct examples *examples = builder->installer.examples;
@@ -237,7 +246,8 @@ static enum handling choose_handling(const struct builder *builder, const struct
                                                                    : HANDLING_BY_DAY;
 }
 
-/* Whether the tile opens a category of forms, all of which the station declines. */
+/* Returns whether the home screen tile opens a category of forms that is empty at this station,
+ * because the station has declined every form in it. */
 static bool is_declined_away(const json_t *content, const char *station, const json_t *tile)
 {
     const char *category = json_word(tile, "ref");
@@ -302,7 +312,9 @@ static bool add_programmes(struct builder *builder, json_t *bare, struct additio
 
 /* ---- a copy of another station ---- */
 
-/* Of the model's own keys, these two only say which forms and tiles it has. */
+/* Copies two settings from the original station: its check-in rule, without the reference to one of
+ * its areas (`grid`), and the list of shared forms that it declines. Unlike the other settings,
+ * these only decide which forms and tiles a station has. */
 static void copy_station_keys(const struct second_station *second, json_t *content)
 {
     json_t *check_in = json_deep_copy(json_object_get(second->model_keys, "check_in"));
@@ -313,7 +325,9 @@ static void copy_station_keys(const struct second_station *second, json_t *conte
     json_decref(check_in);
 }
 
-/* A fact without an answer has not been reviewed, so the station is refused. */
+/* Applies the manager's review to the objects copied from another station: removes those that were
+ * not chosen, and stores the answers in the others. Returns false if an answer is invalid or
+ * missing, because an unreviewed value may be true only of the original station. */
 static bool answer_parts(const struct second_station *second, const struct setup_order *order,
                          struct second_part *part, json_t *content)
 {
@@ -390,7 +404,8 @@ enum status setup_make_station(struct examples *examples, const struct setup_ord
     return status;
 }
 
-/* The poster for the whole station lets phones file from its pages, if the hub has them on. */
+/* Registers the new station's general QR poster. With it, residents can file requests from the
+ * station's pages on their phones, if the hub has those pages switched on. */
 static enum status add_poster(struct store *store, const struct member *by, const char *station)
 {
     struct verdict verdict;

@@ -23,7 +23,7 @@
 
 enum { SHOWN_MAX = 200, PARTS_MAX = 8 };
 
-/* ---- sentences ---- */
+/* ---- sentences that tell a resident what has changed on a ticket ---- */
 
 struct sentence {
     const struct desk *desk;
@@ -54,8 +54,9 @@ static bool is_promoted(const struct concerned_row *row)
            (row->known.state == TERMS_WAITING || row->answer_hours != 0);
 }
 
-/* Returns the resident's previous appointment time to pass to booking_say_change, or 0 after a
- * promotion from the waiting list. */
+/* Returns the appointment time that booking_say_change should give as the old one. It is 0 if the
+ * resident has just got a place from the waiting list, and the appointment's present time if the
+ * resident last heard that it was cancelled. */
 static instant find_former_time(const struct concerned_row *row)
 {
     return is_promoted(row)              ? 0
@@ -176,10 +177,10 @@ const char *untold_say(const struct desk *desk, const struct concerned_row *row,
     return join(&s);
 }
 
-/* ---- the list ---- */
+/* ---- the list of residents whom staff still have to inform of a change ---- */
 
-/* Lists the changed tickets whose holders this member still has to inform, and returns their
- * number. The caller frees *out. */
+/* Lists the changed tickets whose owners the signed-in staff member still has to inform, and
+ * returns their number. The caller frees *out. */
 static size_t list_untold(const struct desk *desk, struct concerned_row **out)
 {
     size_t n = guest_changed(desk->store, desk->member.station, desk->now, out);
@@ -198,8 +199,9 @@ static size_t count_people(const struct concerned_row *rows, size_t n)
 /* A cache of a station's changed tickets, valid until the data or the minute changes. Every staff
  * page shows their count, and after a change all open pages ask for it at once. */
 struct untold_memo {
-    uint64_t key; /* a hash of the station, the minute and the data's version; 0: the rows must not
-                     be used again */
+    /* A hash of the station, the minute and the data's version. 0 means that the cached rows must
+     * not be used again. */
+    uint64_t key;
     size_t n;
     struct concerned_row rows[];
 };
@@ -209,7 +211,8 @@ static const struct untold_memo *recall_rows(const struct desk *desk)
     struct store *store = desk->store;
     uint64_t key =
         hash_word(hash_part(HASH_BEGIN, desk->member.station), (uint64_t)(desk->now / MINUTE_S));
-    /* Nothing is cached during a batch, because a rollback would not change the data's version. */
+    /* Nothing is cached during a batch of uncommitted writes. A rollback would undo the writes
+     * without changing the data's version, so the stale rows would still look valid. */
     key = store->is_in_batch ? 0 : hash_word(key, (uint64_t)store_data_version(store));
     if (key != 0 && store->untold != NULL && store->untold->key == key) {
         return store->untold;
@@ -273,8 +276,8 @@ static void put_row(const struct desk *desk, const struct concerned_row *row, st
     arena_fini(&arena);
 }
 
-/* Moves to the front the changes of time, which a kiosk can describe without the hub's sentence,
- * and returns their number. */
+/* Moves the tickets whose booked time has changed to the front, and returns their number. A kiosk
+ * that does not show the hub's ready-made sentences can describe only such changes. */
 static size_t sort_changes_first(struct concerned_row *rows, size_t n)
 {
     size_t kept = 0;
@@ -317,7 +320,8 @@ void untold_put(const struct desk *desk, bool shows_sentences, struct access_sho
         bool is_same_call = shows_sentences && i > 0 && guest_is_same_call(&rows[i - 1], &rows[i]);
         buf_printf(out, "%s{\"is_same_call\":%d", i > 0 ? "," : "", is_same_call);
         put_row(desk, &rows[i], out);
-        /* A confidential booking's holder is named only when staff open it. */
+        /* The resident of a confidential booking is not named in this list; staff see the name only
+         * when they open the booking. */
         if (named != NULL && !is_same_call && !rows[i].is_private) {
             guests_put_holder(desk, rows[i].ticket, named, out);
         }

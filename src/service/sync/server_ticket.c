@@ -1,5 +1,5 @@
-/* Answers a kiosk's `ticket` query. The answer reveals only as much as the slip's code, or its
- * number alone, allows (core/staff/bare_number.h). */
+/* Answers a kiosk's `ticket` query on the hub. A visitor who scanned the slip's code gets all
+ * details, and one who only typed the ticket's number may get fewer (core/staff/bare_number.h). */
 #include <stdlib.h>
 
 #include "base/str.h"
@@ -25,8 +25,9 @@ static instant now_of(const struct handling *h)
     return h->server->env->wall(h->server->env->ctx);
 }
 
-/* Returns whether `number` is another date of the slip that this kiosk scanned recently. The kiosk
- * asks for those dates by their numbers, which are not printed. */
+/* One slip can book several dates, each with its own unprinted ticket number. Returns whether
+ * `number` is another date of the slip that this kiosk scanned recently, so that the scan counts as
+ * proof for it too. */
 static bool is_date_of_scanned_slip(struct handling *h, const char *number)
 {
     const struct link_session *session = h->session;
@@ -96,9 +97,9 @@ static void put_facts(struct handling *h, const struct ticket_view *view, struct
     }
 }
 
-/* Appends the ticket's station, and whether staff are still unaware of the request. A kiosk has no
- * content of other stations, and cannot judge that for a request from another station or a
- * phone. */
+/* Appends the ticket's station to the answer for a kiosk, and "unreached" if no staff can learn of
+ * the request in time. The hub supplies both, because a kiosk has no content of other stations and
+ * cannot judge a request that was filed elsewhere. */
 static void put_station(struct handling *h, const char *number, bool shows_details, struct buf *out)
 {
     struct public_ticket ticket;
@@ -204,7 +205,8 @@ static void put_number(struct handling *h, uint32_t code, struct buf *out)
     buf_putc(out, '}');
 }
 
-/* The short code for a reprint. `token` is genuine, or "" for a confirmed phone number. */
+/* Appends the slip's short code, which the kiosk needs to reprint the slip. The caller has verified
+ * `token`, or passes "" if the visitor was identified by phone number instead. */
 static void put_code(struct handling *h, const char *number, const char *token, struct buf *out)
 {
     char code[NUMBER_SHORT_SIZE];
@@ -241,7 +243,8 @@ void server_ask_ticket(struct handling *h, struct buf *out)
         h->session->scanned_at = now_of(h);
     } else if (!is_date_of_scanned_slip(h, number) &&
                !bare_number_find_rights(h->server->store, number, staff, claim, &rights)) {
-        /* The first date of a slip was refused, so the next one decides. */
+        /* `number` has no ticket, which happens if a slip books several dates and the first was
+         * refused. The slip's earliest remaining date then decides what the visitor may see. */
         struct slip_date dates[BOOKING_DATES_MAX];
         rights.shows_details =
             query_dates(h->server->store, number, dates) > 0 &&

@@ -11,11 +11,14 @@
 #include "service/updates/brought.h"
 #include "service/updates/versions.h"
 
-/* If this many objects have another edition's numbers or flags, it is no longer chance. */
+/* Staff may by chance edit an object so that it matches another edition (release) of the shipped
+ * content. If this many objects match, the station's content is taken to be of that edition. */
 enum { BEYOND_CHANCE = 3 };
-/* An object that has less than this part of any edition only shares its id. */
+/* A station's object counts as made from the shipped example with its id only if it matches at
+ * least 1/RELATED_PART of some version of that example. Otherwise the equal id is a coincidence. */
 enum { RELATED_PART = 5 };
-enum { FIRST_WITH_ERRANDS = 9 }; /* an edition */
+/* The first edition (release) of the shipped content that had the guide to official errands. */
+enum { FIRST_WITH_ERRANDS = 9 };
 
 json_t *base_versions_hold(const struct base_versions *bases, json_t *value)
 {
@@ -23,9 +26,11 @@ json_t *base_versions_hold(const struct base_versions *bases, json_t *value)
     return value;
 }
 
-/* ---- the station's own changes ---- */
+/* ---- telling whether staff have changed a shipped object ---- */
 
-/* The wizard leaves out the tiles whose forms are all declined, so those are not compared. */
+/* Returns the part of a home screen menu that is compared with the shipped one. Tiles whose forms
+ * the station has all declined are removed, because the setup wizard leaves them out and their
+ * absence is not a change by staff. */
 static const json_t *strip_home(const struct base_versions *bases, const struct installed_copy *one,
                                 const json_t *menu)
 {
@@ -36,8 +41,9 @@ static const json_t *strip_home(const struct base_versions *bases, const struct 
     return versions_strip(bases, one, copy_holder(content, &thing));
 }
 
-/* Whether the wizard gives this home screen to any kind of station. A station does not remember its
- * kind. */
+/* Returns whether the station's home screen equals the one that the setup wizard makes for some
+ * kind of station, so that staff have not changed it. Every kind is tried, because the kind chosen
+ * at setup is not stored. */
 static bool is_home_of_a_kind(const struct base_versions *bases, const struct installed_copy *one)
 {
     struct arena *arena = bases->editions->arena;
@@ -73,7 +79,7 @@ bool base_versions_is_changed(const struct base_versions *bases, const struct in
            !is_home_of_a_kind(bases, one);
 }
 
-/* ---- recognising ---- */
+/* ---- matching the station's objects to shipped examples ---- */
 
 static const char *find_kind(const struct example *example)
 {
@@ -140,7 +146,9 @@ static void append(struct base_versions *bases, const struct installed_copy *one
     bases->tail = &added->next;
 }
 
-/* Returns the way in which the shared content came. Both ways give it the same ids. */
+/* Returns whether the content that all stations share was loaded from the example files or made by
+ * the setup wizard. The ids are the same either way, so the objects are compared with both variants
+ * and the closer one wins. */
 static enum edition_way find_shared_way(const struct base_versions *bases)
 {
     int lead = 0;
@@ -164,8 +172,8 @@ static enum edition_way find_shared_way(const struct base_versions *bases)
     return lead > 0 ? EDITION_FILES : EDITION_WIZARD;
 }
 
-/* Returns the object's highest score, which is above any other if the object equals the current
- * edition. */
+/* Scores how closely the station's object matches each shipped version of it, and returns the
+ * highest score. Returns INT_MAX if the object equals the current version. */
 static int score_all(const struct base_versions *bases, struct installed_copy *one)
 {
     if (versions_score_current(bases, one)) {
@@ -190,8 +198,9 @@ static bool may_be_fitted(const struct base_versions *bases, const struct instal
                    handling_is_asked(&bases->kinds, unfitted->example, bases->editions->arena));
 }
 
-/* A station does not remember how its forms were fitted, so the handling that explains most of the
- * form counts. Returns the score as score_all does. */
+/* The setup wizard adapts a form's time limits to how the station handles reports, and that choice
+ * is not stored. So this scores the form against the shipped versions under each possible choice,
+ * keeps the best match in *one, and returns its score. */
 static int score_best_handling(const struct base_versions *bases, struct installed_copy *one)
 {
     const struct installed_copy unscored = *one;
@@ -269,9 +278,9 @@ static void begin_installers(struct base_versions *bases)
     }
 }
 
-/* ---- dating ---- */
+/* ---- finding the edition of the shipped content that the station's objects come from ---- */
 
-/* Returns 0 if the record does not say. */
+/* Returns the edition number under `key` in an installation record, or 0 if the record has none. */
 static int read_edition(const json_t *record, const char *key)
 {
     return (int)json_integer_value(json_object_get(record, key));
@@ -289,8 +298,9 @@ static void lower(int *since, int edition)
     *since = edition > 0 && edition < *since ? edition : *since;
 }
 
-/* A programme that was added later is no older than its record says. A copy may be, because it was
- * made from the shared form that was in force. */
+/* Gives a programme's main object the edition of the shipped content that the programme's
+ * installation record names, as the oldest it can have. A station's copy of a shared form is
+ * skipped, because the form that it was copied from may have been older. */
 static void date_programme(struct base_versions *bases, const json_t *record)
 {
     const json_t *first = json_object_get(bases->content, origin_find_first(record));
@@ -301,7 +311,8 @@ static void date_programme(struct base_versions *bases, const json_t *record)
     }
 }
 
-/* Returns whether any record names an edition. */
+/* Dates the content by its installation records: lowers `bases->since` to the oldest edition of the
+ * shipped content that they name. Returns whether any record names an edition. */
 static bool date_by_records(struct base_versions *bases)
 {
     json_t *records = copy_list(bases->content, content_kind_word(CONTENT_ORIGIN));
@@ -330,7 +341,9 @@ static void date_by_wording(struct base_versions *bases)
     }
 }
 
-/* Counts the objects that have something from after this edition which no update has brought. */
+/* Counts the station's objects that resemble a later edition of the shipped content more than
+ * `edition`, although no update was recorded for them. They suggest that the content is newer than
+ * `edition`. */
 static int count_later(const struct base_versions *bases, int edition, bool is_only_shared)
 {
     int count = 0;
@@ -342,7 +355,9 @@ static int count_later(const struct base_versions *bases, int edition, bool is_o
     return count;
 }
 
-/* Staff may put back many values of one sort, but hardly every change that a release has made. */
+/* Dates content that has no installation records. If several objects equal older editions of the
+ * shipped content, and none has anything from after the oldest of those, the content is of that
+ * edition: staff would hardly have undone every later change by hand. */
 static void date_by_values(struct base_versions *bases)
 {
     int current = bases->editions->current, edition = current, outdated = 0;
@@ -371,15 +386,17 @@ static void find_ages(struct base_versions *bases)
     if (!is_recorded) {
         date_by_values(bases);
     }
-    /* The shared content has no record before its first update. It came with the station or before
-     * it, unless somebody has loaded newer files since. */
+    /* The content that all stations share has no record of its edition until its first update. It
+     * is taken to be at least as old as the station, unless several shared objects look newer,
+     * which means that newer files were loaded since. */
     int station = is_recorded ? recorded : *own;
     if (station < *shared && count_later(bases, station, true) < BEYOND_CHANCE) {
         *shared = station;
     }
 }
 
-/* Returns the oldest edition that the object can have. */
+/* Returns the oldest edition of the shipped content that the object can be based on: the edition
+ * that the content was installed from, or that of the object's last update if it is later. */
 static int find_least(const struct base_versions *bases, const struct installed_copy *one)
 {
     int taken = read_edition(base_versions_find_record(bases, one), "edition");
@@ -388,7 +405,8 @@ static int find_least(const struct base_versions *bases, const struct installed_
     return taken > since ? taken : since;
 }
 
-/* Staff may have estimated a year that no edition had. Its official holidays are an update too. */
+/* Returns whether the object is a year's holiday calendar that staff entered as an estimate, while
+ * the shipped one has the official dates. The caller then offers those dates as an update. */
 static bool is_own_estimate(const struct base_versions *bases, const struct installed_copy *one)
 {
     return json_is_false(json_object_get(one->own, "announced")) &&
@@ -411,8 +429,9 @@ static void add_new(struct base_versions *bases, struct installed_copy one)
     append(bases, &one);
 }
 
-/* If the station lacks an object that its edition had, staff have removed that object. But every
- * station needs the calendars of this year and the coming ones. */
+/* Returns whether a shipped object that the station lacks should be offered as an update. It must
+ * be newer than the station's content, since staff may have removed an older one on purpose.
+ * Holiday calendars of this year and later are offered even if they are older. */
 static bool is_news(struct base_versions *bases, const struct installed_copy *one)
 {
     struct editions *editions = bases->editions;
@@ -427,7 +446,8 @@ static bool is_news(struct base_versions *bases, const struct installed_copy *on
            !editions_lists(editions, "own", one->example->section->key);
 }
 
-/* A programme brings what its outermost keys name, so its update does too. */
+/* Adds the newly shipped objects that the top-level keys of `one` refer to and the station lacks.
+ * Installing a programme brings those objects along, so updating it must do so too. */
 static void add_targets(struct base_versions *bases, const struct installed_copy *one)
 {
     struct examples *examples = &bases->editions->ways[one->way];
@@ -448,8 +468,9 @@ static void add_targets(struct base_versions *bases, const struct installed_copy
     }
 }
 
-/* Earlier editions had five errands as programmes, which few stations took. So every errand counts
- * as new until the station has taken their update, unless staff have stopped its programme. */
+/* Returns whether a missing page of the guide to official errands should be offered. Before edition
+ * FIRST_WITH_ERRANDS few stations installed the optional pages that existed, so a missing page does
+ * not count as removed by staff, unless it has an installation record. */
 static bool is_new_errand(const struct base_versions *bases, const struct installed_copy *one)
 {
     const char *key = arena_printf(bases->editions->arena, "pages.%s", one->example->id);
@@ -458,7 +479,9 @@ static bool is_new_errand(const struct base_versions *bases, const struct instal
            origin_find(bases->content, bases->station, key) == NULL;
 }
 
-/* A station that was made from the example files is only brought the errands. */
+/* Offers as updates the newly shipped objects that the station's programmes would include if they
+ * were installed today. A station that was loaded from the example files, and not made by the setup
+ * wizard, is offered only the guide pages on official errands. */
 static void add_brought(struct base_versions *bases, enum edition_way shared_way)
 {
     const struct need *need = brought_list_missing(&bases->installers[EDITION_WIZARD]);
@@ -474,8 +497,9 @@ static void add_brought(struct base_versions *bases, enum edition_way shared_way
     }
 }
 
-/* An object whose only correction is such a link looks current while the station lacks the target.
- */
+/* Returns whether the object's shipped example refers to an object that an update is about to add.
+ * References to missing objects are left out of comparisons, so the object may look up to date
+ * although it needs that reference. */
 static bool links_to_new(const struct base_versions *bases, const struct installed_copy *one)
 {
     (void)installer_find_reference(&bases->editions->ways[one->way], one->example,
@@ -499,7 +523,9 @@ static bool has_condition(const struct node *parent)
     return node != NULL;
 }
 
-/* The current edition is made again if the new objects may add links or entries to it. */
+/* Returns the object as the current release ships it for this station. The version that was built
+ * for the comparison is reused, unless the objects that updates add may give it more references or
+ * entries. */
 static const json_t *find_shipped(const struct base_versions *bases,
                                   const struct installed_copy *one)
 {

@@ -13,7 +13,7 @@ const json_t *updates_merge(const struct updates *updates, const struct update_c
     return base_versions_hold(&updates->bases, edit_merge_value(&merge, &edit, change->own));
 }
 
-/* ---- the changes of one object ---- */
+/* ---- the changes that an update makes to one object ---- */
 
 static const json_t *list_edits(const struct updates *updates, const struct installed_copy *of,
                                 const json_t *now)
@@ -38,7 +38,8 @@ const json_t *updates_list_own_edits(const struct updates *updates, const struct
     return list_edits(updates, of, of->own);
 }
 
-/* A new object comes without the example's facts, unless it needs them. */
+/* Returns a shipped object that is new to the station, without the optional keys that only the
+ * station can know, such as the room. Their shipped values describe the demo station. */
 static const json_t *make_new(const struct updates *updates, const struct installed_copy *of)
 {
     const struct section *section = of->example->section;
@@ -53,7 +54,8 @@ static const json_t *make_new(const struct updates *updates, const struct instal
     return object;
 }
 
-/* Whether the menu has a tile with this one's id or destination. */
+/* Returns whether the menu has a tile with this `id`, or one that opens the same target as
+ * `wanted`. */
 static bool has_tile(const json_t *menu, const char *id, const json_t *wanted)
 {
     const json_t *tiles = json_object_get(menu, KEY_ORDER);
@@ -67,7 +69,9 @@ static bool has_tile(const json_t *menu, const char *id, const json_t *wanted)
     return has;
 }
 
-/* Whether the new edition has a new tile in this one's place, for which the station has no room. */
+/* Returns whether the station's tile `id` must be removed to make room. That is so if the new
+ * shipped menu has a new tile at its position, and the station's menu lacks that tile and is
+ * full. */
 static bool gives_way(const struct installed_copy *of, const char *id)
 {
     const json_t *before = json_object_get(of->base, KEY_ORDER);
@@ -82,8 +86,9 @@ static bool gives_way(const struct installed_copy *of, const char *id)
     return false;
 }
 
-/* The layout of a home screen is the station's own. It gains a tile only for a new destination, and
- * loses one only to make room for that. */
+/* Returns whether a shipped edit of a tile only changes the home screen's layout, which updates
+ * leave to the station. An update adds a tile only for a new destination, and removes one only to
+ * make room for such a tile. */
 static bool is_layout(const struct installed_copy *of, const struct edit *edit)
 {
     if (edit->thing.key[0] != '\0') {
@@ -96,7 +101,8 @@ static bool is_layout(const struct installed_copy *of, const struct edit *edit)
 static bool applies(const struct updates *updates, const struct installed_copy *of,
                     const struct edit *edit)
 {
-    /* Staff have entered the official holidays already. */
+    /* The station's calendar was installed as an estimate, and staff have since entered the
+     * official holidays themselves, so the update must not overwrite them. */
     if (json_is_true(json_object_get(of->own, "announced")) &&
         json_is_false(json_object_get(of->base, "announced"))) {
         return false;
@@ -107,8 +113,9 @@ static bool applies(const struct updates *updates, const struct installed_copy *
            !(edit->now != NULL && facts_contradict(&updates->bases, of, edit->thing.key));
 }
 
-/* A new translation promises nothing new. Nor does dropping `when`: the timetable or the time limit
- * then speaks for itself. */
+/* Returns whether the edit changes a promise to residents, such as a fee or time limit, which the
+ * manager must approve. A new translation does not count. Nor does removing the `when` text,
+ * because the screens then show the timetable or time limit itself. */
 static bool is_promise(const struct updates *updates, const struct edit *edit)
 {
     const struct editions *editions = updates->bases.editions;
@@ -148,7 +155,7 @@ static struct update_change *list_changes(const struct updates *updates,
     return changes;
 }
 
-/* ---- updates ---- */
+/* ---- grouping the changed objects into updates ---- */
 
 struct update *updates_find(const struct updates *updates, const char *key)
 {
@@ -169,8 +176,9 @@ static uint64_t hash_tree(uint64_t hash, const struct node *node)
     return hash;
 }
 
-/* An update has the name of its service if it has just one, and otherwise that of its main object.
- */
+/* Fills in the update's name, icon, reason and hash, and whether the manager has declined it. An
+ * update with exactly one service is named after that service, and most others after their main
+ * object. */
 static void describe(const struct updates *updates, const struct installed_copy *first,
                      struct update *update)
 {
@@ -253,7 +261,9 @@ static void link_copies(const struct updates *updates)
     }
 }
 
-/* A home screen that gets the guide's tile is updated together with the errands. */
+/* Returns whether one of these changes gives a home screen the tile that opens the guide to
+ * official errands. The caller then puts that home screen into the same update as the guide's
+ * pages. */
 static bool brings_guide(const struct update_change *change)
 {
     for (; change != NULL; change = change->next) {

@@ -22,13 +22,16 @@ struct updating {
     struct updates updates;
     bool may_edit_shared, is_approved;
     int64_t stations;
-    const struct update *only; /* NULL on the list, and on the page of all */
-    const char *stamp;         /* of what the page proposes */
+    /* The update that the page shows. It is NULL on the list and on the page for all updates. */
+    const struct update *only;
+    /* A hash of the proposed changes. The form sends it back, so that a stale page is noticed. */
+    const char *stamp;
 };
 
 typedef enum counter_next updating_handler(struct turn *turn, struct updating *updating);
 
-/* The updates are those that the page's draft still lacks. */
+/* Lists the content updates that the manager's draft of the station still lacks, and calls `handle`
+ * with them. Members who are not managers are refused. */
 static enum counter_next run(struct turn *turn, updating_handler *handle)
 {
     struct updating updating = {0};
@@ -84,7 +87,8 @@ static void put_row(struct html *html, const struct updating *updating, const st
                markup_icon_as(html, "next", "i caret"));
 }
 
-/* Urgent updates and those with a stated reason matter most, so they come first. */
+/* Returns the HTML list of the declined updates, or of the waiting ones. Urgent updates and those
+ * with a stated reason matter most, so they come first. */
 static struct markup make_rows(struct html *html, const struct updating *updating,
                                bool are_declined)
 {
@@ -139,7 +143,7 @@ enum counter_next updates_show_list(struct turn *turn)
     return run(turn, show_list);
 }
 
-/* ---- a proposal ---- */
+/* ---- the page that proposes one update or all of them ---- */
 
 static const char *make_stamp(const struct updates *updates)
 {
@@ -157,7 +161,8 @@ static const char *make_stamp(const struct updates *updates)
     return arena_printf(updates->wording.arena, "%08x", (unsigned)(hash >> 32));
 }
 
-/* Returns false if the address names no update that the station lacks. */
+/* Works out the changes of the update that the URL names, or of all waiting updates. Returns false
+ * if the URL names no update that the station still lacks. */
 static bool propose(const struct turn *turn, struct updating *updating)
 {
     updating->only = updates_find(&updating->updates, turn->rest);
@@ -240,8 +245,9 @@ static void put_footer(struct html *html, const struct updating *updating, struc
             : html_say(html, MSG_CONTENT_UPDATE_REACH_ONE, text_in(station->name, html->lang)));
 }
 
-/* The page for all updates names those that are held back. A single update's page says why that
- * update is held back. */
+/* Writes a warning for each update that is held back because it could break a scheduled change or
+ * an API client (service/updates/holds.h). Returns whether the page for all updates has left out
+ * such an update; the warning then links to that update's own page. */
 static bool put_holds(struct html *html, const struct updating *updating)
 {
     bool has_any = false;
@@ -312,7 +318,7 @@ enum counter_next updates_show_one(struct turn *turn)
     return run(turn, show_one);
 }
 
-/* ---- its form ---- */
+/* ---- handling the form that accepts or declines updates ---- */
 
 static enum counter_next refuse(struct turn *turn, const struct updating *updating, enum msg why)
 {
@@ -320,7 +326,8 @@ static enum counter_next refuse(struct turn *turn, const struct updating *updati
     return show_proposal(turn, updating, (struct object_sentences){&sentence, 1});
 }
 
-/* Declining changes nothing for visitors, so its record needs no review. */
+/* Publishes the record that the manager has declined an update. The usual review page is skipped,
+ * because declining changes nothing that visitors see. */
 static enum counter_next publish_record(struct turn *turn, const struct updating *updating)
 {
     struct sitting *sitting = updating->place.sitting;
@@ -339,8 +346,9 @@ static enum counter_next take_one(struct turn *turn, struct updating *updating)
     struct studio *studio = updating->place.sitting->studio;
     const char *form = turn->request->form;
     bool declines = is_sent(turn, "decline");
-    if (objects_has_draft(
-            studio)) { /* A double click, or another tab, has sent the form already. */
+    /* An unpublished draft may exist, for example because a double click has sent this form twice.
+     * The manager is then sent to review that draft. */
+    if (objects_has_draft(studio)) {
         return turn_go(turn, place_review_link(&updating->place));
     }
     if (!propose(turn, updating) ||

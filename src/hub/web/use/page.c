@@ -1,4 +1,5 @@
-/* The page's head, its comparison of the kiosks, and its list of unanswered searches. */
+/* The staff page about how much the kiosks are used. It compares the kiosks, and lists the searches
+ * that found nothing. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -35,7 +36,7 @@ static void put_head(struct html *html, struct months shown)
     html_write(html, "</form></div>\n");
 }
 
-/* ---- the kiosks ---- */
+/* ---- the table that compares the kiosks ---- */
 
 struct kiosk_line {
     const struct use_kiosk *kiosk;
@@ -123,7 +124,7 @@ static void put_kiosks(struct html *html, const struct use_station *all, size_t 
     html_card_end(html);
 }
 
-/* ---- the searches ---- */
+/* ---- the searches that found nothing ---- */
 
 static void put_word(const struct turn *turn, struct html *html, const struct tally *tally)
 {

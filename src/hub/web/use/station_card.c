@@ -1,4 +1,5 @@
-/* One station's card: visits by day, the ways in, the most opened things and abandoned forms. */
+/* Draws one station's card on the page about kiosk use: visits by day, the shares of kiosk, phone
+ * and desk, the most opened items, and the forms that visitors abandoned. */
 #include "hub/web/frame.h"
 #include "hub/web/use/use.h"
 

@@ -33,9 +33,9 @@ bool no_slip_make_button(const struct canvas *canvas, struct button *out)
     return true;
 }
 
-/* Handles the button that calls staff for a visitor without a slip, and returns false for other
- * actions. The visitor is asked for a phone number, unless one was just typed or no staff would
- * receive it. */
+/* Handles the button that calls staff for a visitor without a printed slip, and returns false for
+ * other actions. The visitor is first asked for a phone number, unless one was just typed, or the
+ * kiosk is offline or the desk is empty. */
 bool no_slip_act(struct app *app, const struct action *action, struct effects *effects)
 {
     if (action->kind != ACT_CALL || action->ref == NULL ||
@@ -54,7 +54,7 @@ bool no_slip_act(struct app *app, const struct action *action, struct effects *e
     return true;
 }
 
-/* ---- the keypad, whose ref is the purpose of the call ---- */
+/* ---- the screen that asks for the phone number; its `ref` says why staff are called ---- */
 
 /* Draws the title and the phone field, and returns their height. */
 static int put_field(const struct canvas *canvas, struct box box)
@@ -74,8 +74,8 @@ static int put_field(const struct canvas *canvas, struct box box)
     return box.y + input_field(&canvas->ui, box, &input) + canvas->app->style.gap_px - top;
 }
 
-/* Returns whether the number is complete or empty. Empty is allowed, because the visitor may never
- * have given a number. */
+/* Returns whether the typed phone number is complete or empty. Empty is allowed, because the
+ * visitor may have booked without giving a number. */
 static bool can_send(const char *phone)
 {
     return phone[0] == '\0' || draft_phone_is_whole(phone);

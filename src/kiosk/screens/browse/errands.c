@@ -1,11 +1,12 @@
-/* 办事指南: the topics of the station's errands, and the errands of one topic. The location's ref
- * is the lead of the chosen topic, and its arg is the first row that is shown. */
+/* The screen 办事指南, a guide to official errands such as replacing an ID card. It lists the
+ * topics, or the errands of one topic. The location's `ref` is the id of the chosen topic, and its
+ * `arg` is the index of the first row shown. */
 #include "core/content/catalogue/errands.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/menu.h"
 
-/* A short guide needs no topics. Every row is measured for each frame, so a long list is shown in
- * parts. */
+/* A guide of up to SHORT_GUIDE entries is listed without topics. A long list is shown PART_ROWS
+ * rows at a time, because every row is measured again for each frame. */
 enum { SHORT_GUIDE = 8, PART_ROWS = 24 };
 
 struct errand_listing {
@@ -90,8 +91,8 @@ static void view(const struct app *app, struct canvas *canvas)
     chrome_column(canvas, rest, "list.errands", listing->title, body);
 }
 
-/* Handles the "more" row. The next part of the list replaces the current location, because the
- * history for Back has few entries. */
+/* Handles the "more" row by showing the next part of the list. The current history entry is changed
+ * instead of adding one, because the Back button's history holds only a few entries. */
 static bool act(struct app *app, const struct action *action, struct effects *effects)
 {
     (void)effects;

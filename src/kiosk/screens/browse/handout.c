@@ -33,8 +33,9 @@ static void add_part(struct handout *handout, const char *label, const char *tex
     }
 }
 
-/* Returns the URL of the station's page for phones in the visitor's language, or NULL if that page
- * is not offered. The paths are those of hub/public/station. */
+/* Returns the URL at which a phone can open this page of the station in the visitor's language, or
+ * NULL if the page is not offered to phones. The path must match those that hub/public/station
+ * serves. */
 static const char *find_link(const struct canvas *canvas, enum station_page page, const char *rest)
 {
     const struct app_setup *setup = &canvas->app->setup;
@@ -87,8 +88,8 @@ static void add_list(const struct canvas *canvas, const struct page *page, struc
     }
 }
 
-/* Adds an errand's facts to the handout. A reader of English gets the place in both languages, to
- * show to a passer-by. */
+/* Adds the facts about an official errand, such as where and when to go, to the handout. A reader
+ * of English gets the address in both languages, to show to a passer-by. */
 static void add_errand(const struct canvas *canvas, const struct page *page,
                        struct handout *handout)
 {
@@ -193,8 +194,8 @@ static const char *say_desk_hours(const struct canvas *canvas)
 
 struct banner handout_tell_desk(const struct canvas *canvas)
 {
-    /* The text is also sent to phones and read later, so it has the desk's number and not the one
-     * on duty now. */
+    /* This text may be read later on a phone, so it gives the desk's permanent phone number and not
+     * the number of the person who is on duty at the moment. */
     const struct station *station = station_of(canvas->app);
     const char *hours = say_desk_hours(canvas), *phone = station != NULL ? station->phone : "";
     return (struct banner){TONE_BLUE, "clock", T(canvas, MSG_SHARE_DESK_KNOWS),
@@ -202,7 +203,7 @@ struct banner handout_tell_desk(const struct canvas *canvas)
                                             : TF(canvas, MSG_OPENING_PHONE, phone)};
 }
 
-/* ---- on paper ---- */
+/* ---- printing the handout ---- */
 
 /* Copies the handout's parts onto the slip. A long text is split over several fields, because a
  * slip limits the lines of each. */
@@ -210,7 +211,8 @@ static void fill_parts(const struct canvas *canvas, const struct handout *handou
                        struct slip_data *out)
 {
     enum { PIECE_BYTES = 300, KEPT_FREE = 2 };
-    enum { TITLE_MOST = 44 }; /* characters that a slip's title surely holds */
+    /* A slip's title has room for at least this many characters. */
+    enum { TITLE_MOST = 44 };
     size_t n = 0;
     if ((handout->is_notice || handout->facts_len > 0) && utf8_count(out->title) > TITLE_MOST) {
         out->asked[n++] = (struct slip_field){NULL, out->title};
@@ -230,8 +232,8 @@ static void fill_parts(const struct canvas *canvas, const struct handout *handou
             break;
         }
     }
-    /* The desk's hours are omitted if the errand has its own, lest the visitor go to its office at
-     * the wrong time. */
+    /* The station desk's hours are left out if the handout gives the hours of another office, so
+     * that the visitor does not confuse the two and go to that office at the wrong time. */
     if (!handout->has_hours) {
         out->asked[n] =
             (struct slip_field){T(canvas, MSG_SHARE_DESK_HOURS), say_desk_hours(canvas)};
@@ -263,10 +265,10 @@ bool handout_fill_slip(const struct canvas *canvas, const struct handout *handou
     return true;
 }
 
-/* ---- on a phone ---- */
+/* ---- passing the handout to a phone by QR code ---- */
 
-/* Opens the screen that shares a page by QR code. The location's arg is 0 for a notice, and else
- * one more than the page's section. */
+/* Opens the screen that shares a page by QR code. The section is stored plus one in the location's
+ * `arg`, because 0 there means that a notice is shared. */
 void handout_share_page(struct app *app, const char *id, int section)
 {
     app_go(app, SCREEN_SHARE, id);
@@ -323,8 +325,9 @@ static const char *say_heading(const struct canvas *canvas)
     return T(canvas, app_location(canvas->app)->arg > 0 ? MSG_SHARE_TO_PHONE : MSG_SHARE_OFFER);
 }
 
-/* Draws the QR code. It holds a link if phones have a page, and otherwise the text itself. A notice
- * is meant for pasting into a chat, so it uses the link only if its text does not fit. */
+/* Draws the QR code, which holds a link to the handout if there is one, and otherwise the handout's
+ * text. A notice is meant for pasting into a chat, so it uses the link only if its text does not
+ * fit. */
 static void body_share(const struct canvas *canvas, struct column *column)
 {
     const struct handout *handout = find_shared(canvas);
@@ -365,5 +368,6 @@ static void view_share(const struct app *app, struct canvas *canvas)
     chrome_column(canvas, rest, "list.share", say_heading(canvas), body_share);
 }
 
-/* `is_entering` is set because visitors need time here to find their phone and its scanner. */
+/* `is_entering` lengthens the idle timeout, because visitors need time on this screen to find their
+ * phone and open its QR scanner. */
 const struct screen screen_share = {.name = "share", .is_entering = true, .view = view_share};

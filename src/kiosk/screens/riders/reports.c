@@ -1,4 +1,5 @@
-/* 我报的事: the requests that were made with the scanned card, and how far each has got. */
+/* The screen 我报的事 ("my reports"). It lists the requests and bookings that were made with the
+ * visitor's scanned card, and the state of each. */
 #include "kiosk/screens/riders/riders.h"
 
 #include "base/str.h"
@@ -8,7 +9,8 @@
 #include "kiosk/layout/more.h"
 #include "kiosk/layout/ticket_tone.h"
 
-enum { HAS_ASKED = 1 }; /* The location's arg once the hub has been asked for the list. */
+/* The screen's location has this `arg` once the hub has been asked for the card's tickets. */
+enum { HAS_ASKED = 1 };
 
 static const char *say(const struct canvas *canvas, const struct lookup_words *words)
 {
@@ -151,8 +153,9 @@ int reports_find_check_ins(const struct canvas *canvas, struct button *out, int 
             n++;
         }
     }
-    /* With several buttons, the event's name becomes the label. A narrow button loses its second
-     * line, and two events may begin at the same time. */
+    /* With several buttons, the event's name replaces the time as the label. The name must stay
+     * visible because two events may begin at the same time, and a narrow button drops its second
+     * line. */
     for (int i = 0; n > 1 && i < n; i++) {
         out[i].label = TF(canvas, MSG_CARD_CHECK_IN_FOR, out[i].line);
         out[i].line =
@@ -176,12 +179,13 @@ static struct banner without_reports(const struct canvas *canvas)
                            T(canvas, MSG_REPORTS_OFFLINE_LINE)};
 }
 
-/* Adds the row for recovering the reports of a former card. Every unconfirmed card gets it, so that
- * it does not reveal whether the phone number had a card before. */
+/* Adds the row with which a visitor recovers the reports made with an earlier card. It is shown for
+ * every card whose phone number is unconfirmed, so that it does not reveal whether that number had
+ * a card before. */
 static void put_confirmation(const struct canvas *canvas, struct column *column)
 {
-    /* An SMS code proves only a phone number, not a person, so it is offered only for the plain
-     * cards of old releases. */
+    /* An SMS code proves only a phone number, not who the person is. So it is offered only for the
+     * plain cards of old releases (`parts` is 0); other card holders have to call staff. */
     bool has_codes = own_lookup_is_set_up(canvas->app) && canvas->app->visit.rider.parts == 0;
     struct action by_code = {ACT_GO, SCREEN_OWN_PHONE, own_ask_word(OWN_ASK_CARD)};
     struct row row = {.tap = {.id = "reports.former",
@@ -296,7 +300,8 @@ static void view(const struct app *app, struct canvas *canvas)
     chrome_column(canvas, rest, "list.reports", T(canvas, MSG_REPORTS_TITLE), body);
 }
 
-/* The hub is asked once each time the page is opened, as soon as it can be reached. */
+/* Asks the hub for the scanned card's tickets once each time the screen is opened. If the kiosk is
+ * offline, the question waits until the hub can be reached. */
 static void follow(struct app *app, struct effects *effects)
 {
     if (app_location(app)->arg != HAS_ASKED &&

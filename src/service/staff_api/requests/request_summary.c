@@ -29,8 +29,8 @@
 #include "lib/db/rehearsal.h"
 #include "service/search/crisis_form.h"
 
-/* Lengths are in characters. An option of up to SHORT_OPTION_MAX, such as "灯" (lamp), is shown
- * with the request's kind, as it means little alone. */
+/* Lengths are in Chinese characters. A chosen answer of up to SHORT_OPTION_MAX, such as "灯"
+ * (lamp), means little alone, so a request's title then also names the kind of request. */
 enum { FIRST_WORDS_MAX = 24, SHORT_OPTION_MAX = 3, DAY_HOURS = 24 };
 
 bool request_kind_is_discreet(const struct catalogue *catalogue, const struct request_kind *kind)
@@ -81,9 +81,10 @@ json_t *request_reader_open(const struct request_reader *reader, const char *tic
     return opened;
 }
 
-/* ---- what and where ---- */
+/* ---- a request's title and location ---- */
 
-/* The answers of one request. The encrypted ones are opened only if a row needs one of them. */
+/* The form answers of one request. The encrypted ones (`personal`) are decrypted only when the
+ * request's summary first needs one of them. */
 struct answers {
     const struct request_reader *reader;
     const char *ticket;
@@ -156,7 +157,8 @@ static const char *join_typed(struct answers *answers, const struct request_kind
         const json_t *value = field->kind == FIELD_TEXT || field->kind == FIELD_PLACE
                                   ? find_answer(answers, field)
                                   : NULL;
-        /* A corrected place can have its listed part in the open, and its words encrypted. */
+        /* After staff have corrected a location, the part chosen from a list can be unencrypted
+         * while the typed words are encrypted. So the encrypted answers are tried too. */
         bool is_elsewhere =
             value == NULL || (answers->is_corrected && row_text(value, "words")[0] == '\0');
         value = is_elsewhere && field->kind == FIELD_PLACE ? find_personal(answers, field) : value;
@@ -209,8 +211,8 @@ static const char *say_what(struct answers *answers, const struct request_kind *
         }
     }
     struct text topic = jot_find_topic(answers->reader->store, answers->open, arena);
-    /* A staff note whose words cannot be read is titled by its author below, instead of its topic
-     * alone. */
+    /* A request that staff noted down is titled with its topic and text. If the text is
+     * unavailable, the topic is dropped too, and the code below names the author instead. */
     if (!text_is_empty(topic)) {
         choice = words[0] != '\0' ? topic : (struct text){"", ""};
     }
@@ -255,7 +257,7 @@ static const char *say_place(struct answers *answers, const struct field *field,
     return text;
 }
 
-/* ---- the row ---- */
+/* ---- reading a request's summary from the database ---- */
 
 enum {
     AT_OP,
@@ -293,8 +295,9 @@ enum {
     AT_STATUS
 };
 
-/* Returns the note typed on the form's review page, and checks the draft of a voice note for a
- * crisis. Lists only scan these texts and never show them, so no access is logged. */
+/* Returns the note that the resident typed on the form's last page, and sets `has_spoken_crisis` if
+ * a voice note's transcript suggests a crisis. Request lists only scan these texts and never show
+ * them, so decrypting them is not logged as an access. */
 static const char *read_review_note(const struct answers *answers, struct query *row,
                                     struct request_summary *summary)
 {
@@ -326,8 +329,8 @@ static const char *read_hand_over_note(const struct request_reader *reader, cons
     return note;
 }
 
-/* Returns words that name the staff of this grid (area), or "" if it has none. They are expected to
- * take the request, although anybody may. */
+/* Returns a phrase saying which staff members the request is waiting for: those assigned to its
+ * grid (area), or "" if there are none. They are expected to take it, although other staff may. */
 static const char *say_awaited(const struct request_reader *reader, const char *grid,
                                const char *station)
 {
@@ -348,8 +351,8 @@ static const char *say_awaited(const struct request_reader *reader, const char *
     return words;
 }
 
-/* Fills in the request's area, the staff whom it awaits, and the note with which
- * it was handed over. */
+/* Fills in the request's area, the staff who are expected to take it, and the note that a colleague
+ * wrote when handing it over to the reader. */
 static void describe_course(const struct request_reader *reader, struct query *row, bool may_open,
                             struct request_summary *out)
 {
@@ -385,8 +388,8 @@ static void describe(const struct request_reader *reader, const struct request_k
         form->visitors == 0 && str_equal(row_text(answers.open, "helper"), reader->member->id);
     answers.may_decrypt = may_open || is_author;
     out->what = say_what(&answers, kind, form, out->filed_at);
-    /* A member who may not read a warden's report sees the generic title that is sent to the group
-     * chat. */
+    /* If the encrypted text of a building warden's report was not opened for this reader, the title
+     * is the generic one that is also sent to the staff's group chat. */
     if (str_equal(query_text(row, AT_OP_KIND), op_kind_word(OP_WARDEN_REPORT)) &&
         answers.personal == NULL) {
         out->what =
@@ -401,8 +404,8 @@ static void describe(const struct request_reader *reader, const struct request_k
     if (out->has_new_words) {
         out->typed = arena_printf(reader->arena, "%s%s", join_unread(reader, out), out->typed);
     }
-    /* A dangerous urgency is named in the title, because it may come from a merged request whose
-     * answers are not shown here. */
+    /* An urgency level that means danger is added to the title. The level may come from a duplicate
+     * request that was merged into this one, so the answers in the title may not show it. */
     const struct urgency *urgency = request_find_urgency(kind, query_text(row, AT_URGENCY));
     if (urgency != NULL && urgency->is_danger && kind->visitors != 0) {
         out->what =
@@ -471,8 +474,8 @@ static void read_party(const struct request_reader *reader, struct query *row,
                                     : arena_strdup(reader->arena, text_in(name, reader->lang));
 }
 
-/* Fills in the agreed visits. For a confidential request, only its handler sees them, and a manager
- * while the visit is on hold. */
+/* Fills in the appointments that were agreed with the resident. Those of a confidential request are
+ * shown only to its handler, and to a manager while the appointment is on hold. */
 static void read_visits(const struct request_reader *reader, const struct right_matter *rights,
                         struct request_summary *out)
 {
@@ -496,8 +499,9 @@ static void read_arrival(const struct request_reader *reader, struct request_sum
     }
 }
 
-/* Returns true if the promise was kept by an arrival, and false if by a reply. After a change of
- * the request's kind, this can differ from the current kind's promise. */
+/* For a request whose promised response was given in time, returns true if staff came in person and
+ * false if they replied. The events are checked because the request's kind may have changed since,
+ * so that `is_arrival_promised` no longer says what happened. */
 static bool is_kept_by_arrival(const struct request_reader *reader, int64_t op,
                                bool is_arrival_promised)
 {
@@ -517,7 +521,7 @@ static bool may_move(const struct request_reader *reader, const struct right_mat
 }
 
 /* Returns whether the request's alarm is still ringing. Every staff page then shows the alarm's
- * button, which also takes the request, so the row needs none. */
+ * button, which also takes the request, so the request's list entry needs no "take" button. */
 static bool is_ringing(const struct request_reader *reader, const struct request_summary *summary)
 {
     struct alarm *alarms = NULL;
@@ -527,8 +531,8 @@ static bool is_ringing(const struct request_reader *reader, const struct request
            (alarms[0].taken_at == 0 || alarms[0].is_by_link);
 }
 
-/* Fills in the request's timeliness and its main action, by the same rules as the request's own
- * page. */
+/* Fills in whether the request is on time, and which action its main button offers. The rules are
+ * those of the request's own page, so that lists and that page agree. */
 static void judge(const struct request_reader *reader, const struct right_matter *rights,
                   const struct urgency *urgency, struct request_summary *out)
 {

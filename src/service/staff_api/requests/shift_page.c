@@ -1,10 +1,11 @@
-/* 交接班: the one web page that hands work over. The colleague need not be there.
+/* 交接班: the web page on which a staff member hands work over to a colleague, who need not be
+ * present. Its paths are:
  *
- *   shift         all that the member has
- *   shift/WHOSE   the rows that were ticked in a list of features/posts
+ *   shift         all the work of the signed-in member
+ *   shift/WHOSE   the items that were ticked in a list of work (features/posts)
  *
- * Each request is an op with an internal note of its own, because one note for all would put one
- * resident's details on another's request. */
+ * Each request is handed over in its own operation with its own internal note, because one note for
+ * all would put one resident's details on another resident's request. */
 #include <ctype.h>
 
 #include "base/str.h"
@@ -16,8 +17,8 @@
 #include "service/staff_api/requests/request_list.h"
 #include "service/staff_api/requests/request_summary.h"
 
-/* The page lists at most this many requests, as a form's fields are limited. The rest are listed
- * after these have been handed over. */
+/* The hand-over page lists at most REQUESTS_MAX requests, because a form can have only so many
+ * fields; the rest appear once these have been handed over. NOTE_MOST limits each note's length. */
 enum { REQUESTS_MAX = 24, NOTE_MOST = 100 };
 enum { WAITING_MAX = 50 };
 
@@ -94,7 +95,8 @@ static struct ledger_option describe(const struct request_reader *reader, const 
                                   .line = line[0] != '\0' ? line : NULL};
 }
 
-/* A field is named by its ticket, so that a note stays with its request when the list changes. */
+/* Returns the ticket number in lower case, for use in a form field's name. Naming fields by ticket
+ * and not by position keeps a typed note with its request when the list changes. */
 static const char *name_field(struct ledger_call *call, const char *ticket)
 {
     char *name = arena_strdup(call->arena, ticket);
@@ -162,8 +164,9 @@ static bool is_own(const struct shift *shift, const struct work *work, enum work
     return work->kind == kind && str_equal(work->holder, shift->call->member->id);
 }
 
-/* Adds one checkbox that hands over all the member's work of this kind: care files, or calls to
- * residents on days off. */
+/* Adds one checkbox that hands over all the member's work of this kind to the colleague. The kind
+ * is either the files of residents in care, or the phone calls to residents that are due on days
+ * off. */
 static void ask_residents(struct shift *shift, enum work_kind kind)
 {
     struct ledger_call *call = shift->call;
@@ -275,7 +278,8 @@ static bool show(struct ledger_call *call)
     return true;
 }
 
-/* Adds nothing to the list of pages, because the member's own menu links to this page. */
+/* Does nothing: the hand-over page needs no entry in the list of staff pages, because the member's
+ * personal menu links to it. */
 static void offer(struct ledger_call *call)
 {
     (void)call;
