@@ -423,7 +423,7 @@ static void ask(struct act *act)
     if (model->slips_len == 0 || kiosk->is_asking) {
         return;
     }
-    const struct slip *slip = &model->slips[rng_range(act->rng, 0, (int64_t)model->slips_len - 1)];
+    struct slip *slip = &model->slips[rng_range(act->rng, 0, (int64_t)model->slips_len - 1)];
     buf_printf(&act->body, "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\",\"staff\":\"\"}",
                slip->number, slip->token);
     act->world->visits++;
@@ -431,6 +431,7 @@ static void ask(struct act *act)
         return;
     }
     kiosk->is_asking = true;
+    slip->scanned_at = act->world->hub.env.env.wall(act->world->hub.env.env.ctx);
     trace(act->world, kiosk->label, "asks for %s", slip->number);
     kiosk_kick(act->world, kiosk);
 }

@@ -157,6 +157,22 @@ static bool is_to_be_told(const struct concerned_row *rows, size_t n, const char
     return false;
 }
 
+/* Whether the holder has scanned the slip since the booking last changed. The kiosk's question may
+ * reach the hub a little after a change. */
+static bool has_scanned_since(const struct world *world, const char *ticket)
+{
+    enum { ON_THE_WAY_S = 60 };
+    instant changed_at = db_int(store_db(world->hub.ctl), 0,
+                                "SELECT max(at) FROM ticket_event WHERE ticket = ?1", "s", ticket);
+    for (size_t i = 0; i < world->model.slips_len; i++) {
+        const struct slip *slip = &world->model.slips[i];
+        if (str_equal(slip->number, ticket) && slip->scanned_at + ON_THE_WAY_S >= changed_at) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The last op that told the holder anything has the words, if it is one of timetables.c. */
 static void check_holders(struct world *world, instant now)
 {
@@ -187,7 +203,7 @@ static void check_holders(struct world *world, instant now)
                                  (query_int(query, 4) != 0 || plan.series->bookable.turn_s > 0 ||
                                   query_int(query, 6) >= 0) &&
                                  str_equal(text_in(plan.where, LANG_ZH), query_text(query, 5))));
-        if (!knows && !is_to_be_told(rows, n, ticket)) {
+        if (!knows && !is_to_be_told(rows, n, ticket) && !has_scanned_since(world, ticket)) {
             violation(world, "H",
                       "%s for %s is not as its holder was told, and nobody is to say so", ticket,
                       query_text(query, 1));

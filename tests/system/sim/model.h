@@ -39,6 +39,7 @@ struct slip {
     int visitor;
     int kiosk;
     enum verdict_code printed;
+    instant scanned_at; /* When the visitor last asked a kiosk about it, by the hub's clock. */
 };
 
 struct model {
