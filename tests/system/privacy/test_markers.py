@@ -194,6 +194,7 @@ class MarkerTest(StageTest):
         self.cancel_a_booked_session()
         self.others.type(self.public[1] + "/street-light")
         self.typist.sync()
+        self.hub.wait_report("use", what="missed")  # It follows the end of that visit.
         self.log.catch_up()
 
     def check_coverage(self):
