@@ -112,7 +112,11 @@ static int receive(struct fetching *f, int peer, const char *kiosk)
     if (fd >= 0) {
         close(fd);
     }
-    if (!is_written || (until > f->until && file_move(f->part, f->target) != OK)) {
+    if (is_written && until > f->until && file_move(f->part, f->target) != OK) {
+        error = errno;
+        is_written = false;
+    }
+    if (!is_written) {
         return ctl_fail(&program, "%s cannot be written: %s; %s", f->target, strerror(error),
                         ctl_advise_writing(error));
     }

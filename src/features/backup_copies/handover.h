@@ -2,9 +2,9 @@
  * listens at the hub's address. A kiosk that finds something other than its hub there connects once
  * more:
  *
- *   kiosk   HANDOVER_GREETING, its id and the name of the copy's lock, with spaces between, in a
- * line fetch   the pass of the recovery code (core/crypto/recovery.h) kiosk   the file, if the pass
- * fits the lock
+ * 1. The kiosk sends one line: HANDOVER_GREETING, its id and the name of the copy's lock.
+ * 2. yizhanctl sends the pass of the recovery code (core/crypto/recovery.h).
+ * 3. The kiosk sends the file, if the pass fits the lock.
  *
  * The kiosk never listens, and the file is sealed, so the connection needs no TLS. */
 #ifndef FEATURES_BACKUP_COPIES_HANDOVER_H
