@@ -68,7 +68,8 @@ static void strike_edits(struct differences left, json_t *copy, const char *text
     for (size_t i = 0, n = edits_are_daily(mechanisms, edits) ? json_array_size(edits) : 0; i < n;
          i++) {
         struct edit edit = edit_at(edits, i);
-        (void)edit_merge(&(struct merge){.rule = MERGE_PREVAIL}, copy, &edit);
+        (void)edit_merge(&(struct merge){.rule = MERGE_PREVAIL, .is_for_editor = true}, copy,
+                         &edit);
     }
     strike(left, copy);
     json_decref(edits);

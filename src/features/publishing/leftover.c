@@ -11,7 +11,8 @@ void leftover_add(json_t *leftovers, const json_t *copy, const struct edit *edit
                   enum leftover_reason reason)
 {
     json_t *current = copy_get(copy, &edit->thing);
-    json_t *wanted = edit_merge_value(&(struct merge){.rule = MERGE_PREVAIL}, edit, current);
+    json_t *wanted = edit_merge_value(&(struct merge){.rule = MERGE_PREVAIL, .is_for_editor = true},
+                                      edit, current);
     struct edit rest = reason == LEFTOVER_GONE || edit->thing.key[0] == '\0' ? *edit
                        : reason == LEFTOVER_ENGLISH ? (struct edit){edit->thing, current, current}
                                                     : (struct edit){edit->thing, current, wanted};

@@ -78,7 +78,8 @@ static void decide(struct doing *doing, const struct studio_deed *deed)
     struct studio *studio = doing->studio;
     struct edit edit = edit_at(studio->clashes, edits_find(studio->clashes, &deed->thing));
     json_t *after = json_copy(studio->copy), *others = json_copy(studio->clashes);
-    (void)edit_merge(&(struct merge){.rule = (enum merge_rule)deed->number}, after, &edit);
+    (void)edit_merge(&(struct merge){.rule = (enum merge_rule)deed->number, .is_for_editor = true},
+                     after, &edit);
     without(others, &deed->thing);
     json_t *draft = edits_between(studio->features, studio->base, after);
     json_array_extend(draft, others);
@@ -96,7 +97,8 @@ static void put_clash(struct maker *maker, size_t i)
     struct edit theirs = {mine.thing, mine.was, now};
     /* Of a list, only the entries that clash are named. */
     json_t *lost = edit_merge_value(&(struct merge){.rule = MERGE_STRICT}, &mine, now);
-    json_t *won = edit_merge_value(&(struct merge){.rule = MERGE_PREVAIL}, &mine, now);
+    json_t *won =
+        edit_merge_value(&(struct merge){.rule = MERGE_PREVAIL, .is_for_editor = true}, &mine, now);
     bool is_list = json_is_array(now) && !edit_is_order(&mine) && !merge_is_same(lost, won);
     struct edit_words words =
         words_of_edit(&maker->wording, is_list ? &(struct edit){mine.thing, lost, won} : &mine);

@@ -8,7 +8,7 @@
 const json_t *updates_merge(const struct updates *updates, const struct update_change *change,
                             bool prevails)
 {
-    struct merge merge = {.rule = prevails ? MERGE_PREVAIL : MERGE_STRICT};
+    struct merge merge = {.rule = prevails ? MERGE_PREVAIL : MERGE_STRICT, .is_for_editor = true};
     const struct edit edit = {change->thing, change->base, change->shipped};
     return base_versions_hold(&updates->bases, edit_merge_value(&merge, &edit, change->own));
 }

@@ -43,6 +43,12 @@ static const struct example examples[] = {
     {MERGE_YIELD, T("a", "A"), T("a", "A2"), T("b", "B"), T("b", "B"), "c"},
     {MERGE_YIELD, T("a", "A"), T("b", "B"), T("c", "A"), T("c", "A"), "c"},
     {MERGE_UNDO, "'shut'", "'open'", T("shut", "Shut"), "'open'", ""},
+    /* A date is not a line of text. */
+    {MERGE_YIELD, "'2027-01-04'", "'2027-01-05'", "'2027-01-06'", "'2027-01-06'", "c"},
+    {MERGE_STRICT, "'2027-01-04'", "'2027-01-05'", "'2027-01-06'", "'2027-01-06'", "c"},
+    {MERGE_PREVAIL, "'2027-01-04'", "'1.5'", "'2027-01-06'", "'1.5'", "c"},
+    {MERGE_PREVAIL, "[{'id':'a','to':'2027-01-04'}]", "[{'id':'a','to':'2027-01-05'}]",
+     "[{'id':'a','to':'2027-01-06'}]", "[{'id':'a','to':'2027-01-05'}]", "c"},
     /* Order. */
     {MERGE_YIELD, IDS(a, b, c, d), IDS(b, a, c, d), IDS(a, b, d, c), IDS(b, a, d, c), ""},
     {MERGE_YIELD, IDS(a, b, c, d), IDS(b, c, a, d), IDS(b, c, d, a), IDS(b, c, d, a), "c"},
@@ -74,7 +80,7 @@ int main(void)
 {
     for (size_t i = 0; i < sizeof examples / sizeof examples[0]; i++) {
         const struct example *one = &examples[i];
-        struct merge merge = {.rule = one->rule};
+        struct merge merge = {.rule = one->rule, .is_for_editor = one->rule == MERGE_PREVAIL};
         json_t *all[] = {parse(one->base), parse(one->mine), parse(one->current),
                          parse(one->result), NULL};
         all[4] = merge_values(&merge, (struct merge_versions){all[0], all[1], all[2]});

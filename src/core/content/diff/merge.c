@@ -64,7 +64,7 @@ static json_t *merge_entry(struct merge *merge, struct merge_entry entry, bool a
     if (!json_is_object(of.base)) {
         return merge_whole(merge, of);
     }
-    struct merge part = {.rule = merge->rule};
+    struct merge part = {.rule = merge->rule, .is_for_editor = merge->is_for_editor};
     json_t *merged = merge_values(&part, of);
     add_flags(merge, part);
     /* A paragraph must not get my heading above a colleague's words. */
@@ -252,9 +252,18 @@ static bool are_all(struct merge_versions of, bool (*test)(const json_t *))
     return test(of.base) && test(of.mine) && test(of.current);
 }
 
+/* Merged as a text, two new dates become two lines. That is no valid content, so an undo or a dated
+ * start leaves the whole object as it is, and stored ops must replay with that result. */
+static bool is_one_date(const struct merge *merge, struct merge_versions of)
+{
+    return (merge->is_for_editor || merge->rule == MERGE_YIELD || merge->rule == MERGE_STRICT) &&
+           (json_day(of.base) != 0 || json_day(of.mine) != 0 || json_day(of.current) != 0);
+}
+
 json_t *merge_values(struct merge *merge, struct merge_versions of)
 {
-    return !is_contested(of)          ? merge_whole(merge, of)
+    bool is_whole = !is_contested(of) || is_one_date(merge, of);
+    return is_whole                   ? merge_whole(merge, of)
            : are_all(of, is_text)     ? merge_texts(merge, of)
            : are_all(of, is_list)     ? merge_lists(merge, of, false)
            : are_all(of, has_members) ? merge_members(merge, of)

@@ -20,9 +20,12 @@ enum merge_rule {
     MERGE_UNDO,
 };
 
-/* The caller sets the rule, and a merge sets the flags that apply. */
+/* The caller sets the first two members, and a merge sets the flags that apply. */
 struct merge {
     enum merge_rule rule;
+    /* No op replays this merge, so a date that both sides have changed is a clash under any rule.
+     */
+    bool is_for_editor;
     bool has_clash;
     bool has_lost_entry;    /* One clash is about an entry that others have removed. */
     bool has_stale_english; /* The result has an English text that was written for other words. */

@@ -36,7 +36,7 @@ static const char *say_conflict(const struct sheet *sheet, const struct shape *s
 static bool merge_key(struct sheet *sheet, const char *path, const struct rule *rule,
                       struct merge_versions of)
 {
-    struct merge merge = {.rule = MERGE_PREVAIL};
+    struct merge merge = {.rule = MERGE_PREVAIL, .is_for_editor = true};
     json_t *merged =
         edit_merge_value(&merge, &(struct edit){{"", "", "", path}, of.base, of.mine}, of.current);
     refill(sheet, path, rule, merged);

@@ -20,7 +20,8 @@ bool changed_merge(const char *form, json_t *sent, const json_t *current, struct
     char *text = arena_alloc(arena, size);
     (void)form_take(form, CHANGED_SEEN, text, size);
     json_t *seen = json_loads(text, 0, NULL);
-    struct merge merge = {.rule = MERGE_PREVAIL, .has_clash = !json_is_object(seen)};
+    struct merge merge = {
+        .rule = MERGE_PREVAIL, .is_for_editor = true, .has_clash = !json_is_object(seen)};
     if (!merge.has_clash) {
         json_t *mine = json_copy(sent);
         json_t *merged = merge_values(&merge, (struct merge_versions){seen, mine, current});
