@@ -313,8 +313,8 @@ static bool add_programmes(struct builder *builder, json_t *bare, struct additio
 /* ---- a copy of another station ---- */
 
 /* Copies two settings from the original station: its check-in rule, without the reference to one of
- * its areas (`grid`), and the list of shared forms that it declines. Unlike the other settings,
- * these only decide which forms and tiles a station has. */
+ * its areas (`grid`), and the list of shared forms that it declines. The copied home screen needs
+ * both. The name, address, phone and hours are asked for anew. */
 static void copy_station_keys(const struct second_station *second, json_t *content)
 {
     json_t *check_in = json_deep_copy(json_object_get(second->model_keys, "check_in"));
