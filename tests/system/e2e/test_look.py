@@ -82,9 +82,11 @@ class LookTest(StageTest):
         self.staff.sign_in(hub.ctl("staff", "add", "--id", "zhou", "--name", "周站长",
                                    "--role", "head", "--station", "demo"))
         logo = self.save(LOOK, draw_logo(), colour="blue")
+        self.assertEqual(phone.get(logo).status, 404)
+        self.publish()
         poster = self.save("/counter/content/notice/new", POSTER.read_bytes(), title="来开小桌会",
                            until="2026-11-24", series="small")
-        self.assertEqual([phone.get(path).status for path in (logo, poster)], [404, 404])
+        self.assertEqual(phone.get(poster).status, 404)
         self.publish()
         self.assertRegex(self.staff.get("/counter/content/notice").body.decode(),
                          "来开小桌会</a> <[^>]*>正在显示")

@@ -26,7 +26,9 @@ from stage import Hub, Stage
 MEDIAN_MAX, LARGEST_MAX = 20, 50
 # The start page asks some thirty features different questions. It keeps to LARGEST_MAX after an
 # op, but not with an empty cache.
-TODAY, TODAY_UNCACHED_MAX = "/counter", 85
+TODAY = "/counter"
+# The page of figures counts each row of the station's report for each of its periods.
+UNCACHED_MAX = {TODAY: 85, "/counter/figures": 170}
 TRIES_MAX = 20
 MOMENT = MORNING.replace(minute=20, second=1)
 # The tables that grow with the years, and their rows that are over.
@@ -198,7 +200,7 @@ class PageCosts(unittest.TestCase):
         costs = {}
         # The start page comes last, because it shows what the hub works off after its start.
         for path in sorted(self.paths, key=lambda one: one == TODAY):
-            most = TODAY_UNCACHED_MAX if path == TODAY else LARGEST_MAX
+            most = UNCACHED_MAX.get(path, LARGEST_MAX)
             costs[path] = self.measure(path, lambda found: 0 < len(found) <= most)
         self.assertLessEqual(statistics.median(map(len, costs.values())), MEDIAN_MAX)
         self.assertGreater(count_rows(costs["/counter/ledger/people"]), 50)
