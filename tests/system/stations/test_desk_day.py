@@ -35,7 +35,7 @@ class DeskDay(test_programmes.StationTest):
         expect(submit(self.client, tile, 'data-part="delete"'), "还没生效")
         expected = self.read_objects()
         del expected[notice]
-        submit(self.client, self.open("content/notice"), 'class="retire"', {"do": "post"})
+        self.manager.publish(submit(self.client, self.open("content/notice"), 'class="retire"'))
         self.assertEqual(self.read_objects(), expected)
         submit(self.client, expect(self.open_studio("review"), "驿站设施"), 'data-part="drop-all"')
 
