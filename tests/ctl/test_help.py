@@ -44,7 +44,8 @@ class Help(unittest.TestCase):
         listed = re.search(r"expected one of (.*)", run(BIN / "yizhanctl").stderr)[1].split(", ")
         self.assertEqual(re.findall(r"^\.SS (.*)", page, re.MULTILINE), listed)
         self.assertIn("\\fB--anew\\fR\nreplace the code", page)
-        self.assertIn("\\fB--role\\fR \\fIROLE\\fR\ngreeter, officer, head or warden", page)
+        self.assertIn("\\fB--role\\fR \\fIROLE\\fR\ngreeter, officer, head, warden or viewer",
+                      page)
 
     def test_completion(self):
         self.assertEqual(complete("yizhanctl enr"), ["enroll"])
