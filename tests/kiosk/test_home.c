@@ -181,7 +181,7 @@ static void test_tomorrow_takes_place(void)
     char first[CONTENT_ID_SIZE], next[CONTENT_ID_SIZE], notice[300];
     struct world *world = xalloc(sizeof *world);
     memset(world, 0, sizeof *world);
-    world_open(world, whole, &world_measure, 1080, 1920);
+    world_open(world, whole, &world_measure, 1080, 2160); /* It has room beside a long notice. */
     read_tomorrow(world, first);
     (void)snprintf(notice, sizeof notice,
                    "{\"kind\":\"closed\",\"title\":{\"zh\":\"停一次\",\"en\":\"Not this time\"},"

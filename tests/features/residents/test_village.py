@@ -30,13 +30,17 @@ class Village(StageTest):
         typed = {"f." + name: value for name, value in (fields or {}).items()}
         return self.own.client.submit(form, {**form.shown, **typed, **more})
 
+    def add(self, kind, fields):
+        self.send(self.send(self.open(f"content/{kind}/new"), "f.name", fields, do="publish"),
+                  "publish")
+
     def add_estate(self, name, labels, **run):
         fields = {"buildings.0." + key: value for key, value in run.items()}
         fields["buildings.0.typed_doors"] = ""
         for i, (number, label) in enumerate(labels.items()):
             fields.update({f"labels.{i}": "new", f"labels.{i}.number": number,
                            f"labels.{i}.name": label})
-        self.send(self.open("content/estate/new"), "f.name", {"name": name, **fields}, do="save")
+        self.add("estate", {"name": name, **fields})
 
     def take(self, table, option="--dry-run", status=0):
         path = pathlib.Path(self.stage.folder, "table")
@@ -55,10 +59,10 @@ class Village(StageTest):
         self.assertNotIn("只有一个答案", text(review))
         self.send(review, "publish")
         self.assertIn("添好网格和小区", text(self.open("ledger/care/pick")))
-        self.send(self.open("content/grid/new"), "f.name", {"name": "北片"}, do="save")
+        self.add("grid", {"name": "北片"})
         self.add_estate("河西村", {1: "一组", 2: "李家湾", 3: "三组"}, first=1, last=3)
         self.add_estate("榕树苑", {2: "B栋"}, first=1, last=2, floors=6, rooms=2)
-        self.send(self.open("programmes/roster.demo-roster"), "seen")
+        self.send(self.send(self.open("programmes/roster.demo-roster"), "seen"), "publish")
         page = self.send(self.open("programmes/services.home-repair"), "seen",
                          {"services.home-repair.days.2": 1}, look=1)
         self.send(self.send(page, "seen"), "publish")

@@ -68,6 +68,7 @@ class TrueWords(test_programmes.StationTest):
         self.edit("station/edit/" + own, {"f.address": "幸福路18号", "do": "check"})
         review = self.edit(f"estate/edit/{own}-estate-1", {"f.name": "幸福家园"})
         self.assertEqual(text(expect(review, "还没存")).count("改为“幸福家园”"), 1)
+        self.manager.publish(review)
         review = self.edit("station/edit/" + own, {})
         self.assertNotIn("还没存", text(expect(review, "改为“幸福路18号”")))
         self.manager.publish(review)

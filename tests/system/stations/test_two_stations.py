@@ -52,6 +52,11 @@ class TwoStations(MemberTest):
         link, = {one for one in self.client.get(path).links if "/at/%s?" % station in one}
         return self.client.get(link)
 
+    def open_hours(self, station):
+        """Switching leads from the weekly hours to the other station's calendar."""
+        links = self.switch(station, "/counter/hours").links
+        return self.client.get(next(one for one in links if one.startswith("/counter/hours")))
+
     def check_page(self, link, station):
         other, = set(self.names) - {station}
         page = self.client.get(link)
@@ -89,7 +94,7 @@ class TwoStations(MemberTest):
             "/counter/ledger/closures").links if "/closures/away/1" in one))
         expect(review, "发布（%s）" % self.names[self.centre])
         note = self.client.get("/counter/search")
-        hours = expect(self.switch(self.stop, "/counter/hours"), 'id="hours"')
+        hours = expect(self.open_hours(self.stop), 'id="hours"')
         self.assertEqual(read_station(hours), self.names[self.stop])
         self.assertEqual(read_station(self.client.get("/counter?here=" + self.centre)),
                          self.names[self.centre])
@@ -103,7 +108,7 @@ class TwoStations(MemberTest):
         self.assertEqual([self.centre in row["body"] for row in closed], [True])
 
     def check_the_review(self):
-        form = self.switch(self.stop, "/counter/hours")
+        form = self.open_hours(self.stop)
         review = submit(self.client, form, 'id="hours"', {"f.sat.staffed": "10:00-12:00"})
         expect(review, "发布到" + self.names[self.stop])
 

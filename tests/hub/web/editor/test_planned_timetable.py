@@ -114,7 +114,7 @@ class PlannedTest(Station):
         self.assertIn("还有 1 个预约没通知到", untold)
         self.assertNotIn("没有要通知的人", untold)
         self.assertIn("1月13日 周三起另有已经发布的安排", editor)
-        self.assertIn("不办了", ticket)
+        self.assertIn("这一场取消了", ticket)
         self.assertNotIn("多功能厅", ticket)
 
 
