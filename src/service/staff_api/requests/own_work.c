@@ -17,9 +17,12 @@
 #define IS_HERS                                                                                    \
     "o.n > ?4 AND o.judged_at >= ?2 AND o.judged_at < ?3 AND o.code = 'accepted'"                  \
     " AND (o.helper = ?1 OR (o.body ->> 'by') = ?1)"
-#define COLUMNS "SELECT r.ticket, r.kind, o.kind, o.judged_at, o.body ->> 'found' FROM op o"
+#define COLUMNS                                                                                    \
+    "SELECT r.ticket, r.kind, o.kind, o.judged_at, o.body ->> 'found',"                            \
+    " CASE WHEN o.kind = 'done' AND EXISTS(SELECT 1 FROM ticket_event x WHERE x.ticket = r.ticket" \
+    " AND x.turn > o.turn AND x.kind = 'reopen') THEN 1 ELSE 0 END FROM op o"
 
-enum { AT_TICKET, AT_KIND, AT_OP_KIND, AT_TIME, AT_FOUND };
+enum { AT_TICKET, AT_KIND, AT_OP_KIND, AT_TIME, AT_FOUND, AT_IS_REOPENED };
 
 bool own_work_may_read(const struct member *reader, const struct member *worker)
 {
@@ -44,8 +47,8 @@ static enum own_action find_action(struct query *row)
         return OWN_PASSED;
     case OP_REFUSE:
         return OWN_REFUSED;
-    case OP_DONE:
-        return OWN_DONE;
+    case OP_DONE: /* As in the station's figures, a reopened request is not done. */
+        return query_int(row, AT_IS_REOPENED) != 0 ? OWN_FOLLOWED : OWN_DONE;
     default:
         return OWN_FOLLOWED;
     }
@@ -173,8 +176,7 @@ struct own_work own_work_read(const struct request_reader *reader, const char *w
     for (size_t i = 0; i < n; i++) {
         add_up(reader, &all[i], &work);
     }
-    work.unhappy =
-        work.counts[OWN_DONE] > 0 ? count_unhappy(reader->store, worker, from, until) : 0;
+    work.unhappy = n > 0 ? count_unhappy(reader->store, worker, from, until) : 0;
     qsort(work.rows, work.n, sizeof *work.rows, compare_rows);
     work.visits = db_int(
         db, 0,

@@ -468,17 +468,24 @@ static void test_a_grid_is_told_from_the_total(struct stage *s)
     CHECK(says(&s->head, "合计") && strstr(s->head.html, "全社区") == NULL);
 }
 
-static void check_unhappy(struct stage *s, const char *who, int n)
+static long read_own_figure(struct stage *s, const char *who, const char *label)
 {
     look(&s->head, FORMAT("/my_month?who=%s", who));
-    const char *at = strstr(s->head.html, "办完后居民不满意");
-    CHECK_INT(at != NULL ? strtol(at + strcspn(at, "0123456789"), NULL, 10) : -1, n);
+    const char *at = strstr(s->head.html, label);
+    return at != NULL ? strtol(at + strcspn(at, "0123456789"), NULL, 10) : -1;
+}
+
+static void check_unhappy(struct stage *s, const char *who, int n)
+{
+    CHECK_INT(read_own_figure(s, who, "办完后居民不满意"), n);
 }
 
 static void test_her_month_has_the_ratings_of_the_figures(struct stage *s)
 {
     const char *reopened = complete(s, file(s, "order", ""));
+    CHECK_INT(read_own_figure(s, "wang", ">办好<"), 1);
     resident_does(s, OP_REOPEN, reopened, ",\"rating\":1");
+    CHECK_INT(read_own_figure(s, "wang", ">办好<"), 0);
     CHECK_INT(count_figure(s, "rated").n, 1);
     check_unhappy(s, "wang", 1);
 
