@@ -239,6 +239,18 @@ static void read_lists(struct reader *reader, const struct parsed *parsed, size_
     }
 }
 
+static void link_errands(const struct parsed *parsed, size_t len, struct catalogue *catalogue,
+                         struct arena *arena)
+{
+    size_t n;
+    const struct parsed *pages = rows_of(parsed, len, CONTENT_PAGE, &n);
+    const char **identities = arena_array(arena, n, sizeof *identities);
+    for (size_t i = 0; i < n; i++) {
+        identities[i] = pages[i].kept != NULL ? pages[i].kept->identity : NULL;
+    }
+    errands_link(catalogue, identities, arena);
+}
+
 /* The photos were just allocated in the caller's arena, so they may still be changed. */
 static void mark_used_photos(const struct parsed *parsed, size_t len, struct catalogue *catalogue)
 {
@@ -352,7 +364,7 @@ static enum status load_rows(const struct mechanism *const *features,
     check_ids(&reader, parsed, len);
     read_lists(&reader, parsed, len, &catalogue);
     id_index_update(&catalogue, arena);
-    errands_link(&catalogue, arena);
+    link_errands(parsed, len, &catalogue, arena);
     mark_used_photos(parsed, len, &catalogue);
     complete_services(&catalogue);
     not_at_fill(&catalogue, arena);

@@ -102,7 +102,7 @@ static int compare_named(const void *a, const void *b)
                                        : strcmp(left->page->id, right->page->id);
 }
 
-void errands_link(struct catalogue *catalogue, struct arena *arena)
+void errands_link(struct catalogue *catalogue, const char *const *identities, struct arena *arena)
 {
     struct arena scratch = {0};
     struct named_errand *all = arena_array(&scratch, catalogue->pages_len + 1, sizeof *all);
@@ -114,7 +114,8 @@ void errands_link(struct catalogue *catalogue, struct arena *arena)
         }
         if (page->is_errand) {
             all[n++] = (struct named_errand){
-                errands_identify(text_in(page->name, LANG_ZH), &scratch),
+                identities[i] != NULL ? identities[i]
+                                      : errands_identify(text_in(page->name, LANG_ZH), &scratch),
                 2 * (page->card.checked != 0) + (page->station[0] != '\0'), page};
         }
     }

@@ -18,8 +18,9 @@ const char *errands_shorten_name(const char *name, struct arena *arena);
 const char *errands_identify(const char *name, struct arena *arena);
 /* Fills in the `replacements` of a catalogue's pages while it is being loaded. An errand replaces
  * those that its card names. Of two that are the same one, a confirmed one replaces the other, and
- * otherwise a station's own replaces a shared one. */
-void errands_link(struct catalogue *catalogue, struct arena *arena);
+ * otherwise a station's own replaces a shared one. `identities` has for each page the result of
+ * errands_identify, or NULL if that is not known yet. */
+void errands_link(struct catalogue *catalogue, const char *const *identities, struct arena *arena);
 /* Returns the errand that replaces the page at this station, or else the page, which may be NULL.
  */
 const struct page *errands_resolve(const struct page *page, const char *station);

@@ -9,6 +9,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue_read.h"
+#include "core/content/catalogue/errands.h"
 
 /* Limits the memory of the cache of parsed pages. A cached page is not freed when its content
  * changes, because an older catalogue may still point to it. After this many bytes, further pages
@@ -87,6 +88,7 @@ static void keep_page(struct parsed_rows *parsed, const struct content_row *row,
     read_page(&reader, object, &kept->page);
     if (groups_read_groupable(&reader, CONTENT_PAGE, object, &kept->groupable) &&
         !reader.has_failed) {
+        kept->identity = errands_identify(text_in(kept->page.name, LANG_ZH), &parsed->arena);
         g_hash_table_insert(parsed->pages, object, kept);
     }
 }

@@ -23,6 +23,7 @@ struct kept_page {
     struct object_head head;
     struct page page;
     struct groupable groupable;
+    const char *identity; /* the result of errands_identify for its name */
 };
 
 struct parsed_rows *parsed_rows_create(void);
