@@ -1,14 +1,15 @@
 #include "core/content/catalogue/id_index.h"
 
 #include <stddef.h>
-#include <stdlib.h>
 #include <string.h>
 
+#include "base/hash.h"
 #include "core/content/catalogue/groups.h"
 
 struct id_entry {
     const char *id;
     size_t at;
+    const struct id_entry *next; /* in the same bucket, at the same or a later position */
 };
 
 /* Describes the array of catalogue objects from which an id index was built. A copied catalogue may
@@ -19,10 +20,10 @@ struct listed_objects {
 };
 
 struct id_index {
-    struct sorted_ids {
+    struct hashed_ids {
         struct listed_objects of;
-        struct id_entry *entries;
-        size_t n;
+        const struct id_entry **buckets;
+        size_t mask; /* The number of buckets is this plus one, a power of two. */
     } lists[INDEXED_LISTS];
 };
 
@@ -50,28 +51,36 @@ static bool is_indexed(const struct catalogue *catalogue, enum indexed_list list
            catalogue->ids->lists[list].of.len == now.len;
 }
 
-static int compare_entries(const void *a, const void *b)
+static const struct id_entry **find_bucket(const struct hashed_ids *ids, const char *id)
 {
-    const struct id_entry *left = a, *right = b;
-    int order = strcmp(left->id, right->id);
-    return order != 0 ? order : (left->at > right->at) - (left->at < right->at);
+    return &ids->buckets[hash_words(HASH_BEGIN, id, strlen(id)) & ids->mask];
 }
 
-static struct sorted_ids sort_ids(const struct catalogue *catalogue, enum indexed_list list,
+static void add_id(const struct hashed_ids *ids, const char *id, size_t at, struct id_entry *entry)
+{
+    const struct id_entry **bucket = find_bucket(ids, id);
+    *entry = (struct id_entry){id, at, *bucket};
+    *bucket = entry;
+}
+
+static struct hashed_ids hash_ids(const struct catalogue *catalogue, enum indexed_list list,
                                   struct arena *arena)
 {
-    struct sorted_ids sorted = {.of = get_objects(catalogue, list)};
-    size_t room = list == INDEXED_REQUESTS ? 2 * sorted.of.len : sorted.of.len;
-    sorted.entries = arena_array(arena, room + 1, sizeof *sorted.entries);
-    for (size_t i = 0; i < sorted.of.len; i++) {
-        const void *id = (const char *)sorted.of.first + i * sorted.of.size + sorted.of.id_offset;
-        sorted.entries[sorted.n++] = (struct id_entry){*(const char *const *)id, i};
-        if (list == INDEXED_REQUESTS) {
-            sorted.entries[sorted.n++] = (struct id_entry){catalogue->requests[i].replaces, i};
+    struct hashed_ids ids = {.of = get_objects(catalogue, list)};
+    while (ids.mask < ids.of.len) {
+        ids.mask = 2 * ids.mask + 1;
+    }
+    ids.buckets = arena_array(arena, ids.mask + 1, sizeof *ids.buckets);
+    size_t room = list == INDEXED_REQUESTS ? 2 * ids.of.len : ids.of.len;
+    struct id_entry *entry = arena_array(arena, room, sizeof *entry);
+    for (size_t i = ids.of.len; i-- > 0;) {
+        const void *id = (const char *)ids.of.first + i * ids.of.size + ids.of.id_offset;
+        add_id(&ids, *(const char *const *)id, i, entry++);
+        if (list == INDEXED_REQUESTS && catalogue->requests[i].replaces[0] != '\0') {
+            add_id(&ids, catalogue->requests[i].replaces, i, entry++);
         }
     }
-    qsort(sorted.entries, sorted.n, sizeof *sorted.entries, compare_entries);
-    return sorted;
+    return ids;
 }
 
 void id_index_update(struct catalogue *catalogue, struct arena *arena)
@@ -79,7 +88,7 @@ void id_index_update(struct catalogue *catalogue, struct arena *arena)
     struct id_index *index = arena_alloc(arena, sizeof *index);
     for (enum indexed_list list = 0; list < INDEXED_LISTS; list++) {
         index->lists[list] = is_indexed(catalogue, list) ? catalogue->ids->lists[list]
-                                                         : sort_ids(catalogue, list, arena);
+                                                         : hash_ids(catalogue, list, arena);
     }
     catalogue->ids = index;
 }
@@ -90,17 +99,9 @@ size_t id_index_next(const struct catalogue *catalogue, enum indexed_list list, 
     if (!is_indexed(catalogue, list)) {
         return from;
     }
-    const struct sorted_ids *sorted = &catalogue->ids->lists[list];
-    const struct id_entry wanted = {id, from};
-    size_t low = 0;
-    for (size_t high = sorted->n; low < high;) {
-        size_t middle = (low + high) / 2;
-        if (compare_entries(&sorted->entries[middle], &wanted) < 0) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
+    const struct id_entry *entry = *find_bucket(&catalogue->ids->lists[list], id);
+    while (entry != NULL && (entry->at < from || strcmp(entry->id, id) != 0)) {
+        entry = entry->next;
     }
-    bool is_found = low < sorted->n && strcmp(sorted->entries[low].id, id) == 0;
-    return is_found ? sorted->entries[low].at : SIZE_MAX;
+    return entry != NULL ? entry->at : SIZE_MAX;
 }

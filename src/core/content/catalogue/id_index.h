@@ -1,4 +1,4 @@
-/* Sorts the ids of a catalogue's long lists, so that a search by id skips the other objects. */
+/* Hashes the ids of a catalogue's long lists, so that a search by id skips the other objects. */
 #ifndef CORE_CONTENT_CATALOGUE_ID_INDEX_H
 #define CORE_CONTENT_CATALOGUE_ID_INDEX_H
 
