@@ -177,7 +177,23 @@ void publication_amended(struct store *store)
     edition_add(store);
 }
 
-static size_t list_rows(struct query *query, struct arena *arena, const struct publication **out)
+struct listed {
+    struct publication publication;
+    int64_t own;
+};
+
+static int compare_newest_first(const void *a, const void *b)
+{
+    const struct listed *left = a, *right = b;
+    const struct publication *one = &left->publication, *other = &right->publication;
+    int64_t age = one->at != other->at      ? other->at - one->at
+                  : left->own != right->own ? right->own - left->own
+                                            : other->revision - one->revision;
+    return age != 0 ? (age > 0) - (age < 0) : strcmp(one->id, other->id);
+}
+
+static size_t list_rows(struct query *query, bool sorts, struct arena *arena,
+                        const struct publication **out)
 {
     struct buf all = {0};
     while (query_next(query)) {
@@ -197,11 +213,18 @@ static size_t list_rows(struct query *query, struct arena *arena, const struct p
                                         .author = arena_strdup(arena, query_text(query, 14)),
                                         .leftovers = arena_strdup(arena, query_text(query, 15)),
                                         .needs_attention = query_int(query, 16) != 0};
-        buf_append(&all, &one, sizeof one);
+        buf_append(&all, &(struct listed){one, query_int(query, 10)}, sizeof(struct listed));
     }
-    size_t n = all.len / sizeof **out;
+    struct listed *listed = (struct listed *)(void *)all.data;
+    size_t n = all.len / sizeof *listed;
+    if (sorts && n > 0) {
+        qsort(listed, n, sizeof *listed, compare_newest_first);
+    }
     struct publication *list = arena_array(arena, n, sizeof *list);
-    *out = n > 0 ? memcpy(list, all.data, all.len) : list;
+    for (size_t i = 0; i < n; i++) {
+        list[i] = listed[i].publication;
+    }
+    *out = list;
     buf_fini(&all);
     return n;
 }
@@ -217,17 +240,18 @@ int64_t publication_count(struct store *store, const char *station)
 size_t publication_list(struct store *store, const char *station, int64_t latest,
                         struct arena *arena, const struct publication **out)
 {
-    struct query *query = db_query(
-        store->db,
-        "SELECT " COLUMNS " FROM publication WHERE station = ?1 AND (" PUBLICATION_IS_LIVE
-        " OR needs_attention <> 0 OR op IN"
-        " (SELECT op FROM publication WHERE station = ?1"
-        "  ORDER BY at DESC, own DESC, revision DESC, op LIMIT ?2) OR op IN"
-        " (SELECT op FROM publication WHERE station = ?1"
-        "  ORDER BY changed_at DESC, own DESC, revision DESC, op LIMIT ?2))"
-        " AND (station = origin OR edits <> '[]') ORDER BY at DESC, own DESC, revision DESC, op",
-        "si", station, latest);
-    return list_rows(query, arena, out);
+    struct query *query =
+        db_query(store->db,
+                 "SELECT " COLUMNS " FROM publication WHERE station = ?1 AND (" PUBLICATION_IS_LIVE
+                 " OR needs_attention <> 0 OR op IN"
+                 " (SELECT op FROM publication WHERE station = ?1"
+                 "  ORDER BY at DESC, own DESC, revision DESC, op LIMIT ?2) OR op IN"
+                 " (SELECT op FROM publication WHERE station = ?1"
+                 "  ORDER BY changed_at DESC, own DESC, revision DESC, op LIMIT ?2))"
+                 " AND (station = origin OR edits <> '[]')",
+                 "si", station, latest);
+    /* The database would copy an import's long edits several times to sort the rows. */
+    return list_rows(query, true, arena, out);
 }
 
 size_t publication_list_since(struct store *store, instant since, struct arena *arena,
@@ -240,7 +264,7 @@ size_t publication_list_since(struct store *store, instant since, struct arena *
         " (SELECT max(p.revision) FROM publication p WHERE p.op = publication.op) DESC,"
         " op, station <> origin, station",
         "i", since);
-    return list_rows(query, arena, out);
+    return list_rows(query, false, arena, out);
 }
 
 size_t publication_list_unfinished(struct store *store, const char *station, struct arena *arena,
@@ -250,7 +274,7 @@ size_t publication_list_unfinished(struct store *store, const char *station, str
                                    "SELECT " COLUMNS " FROM publication WHERE station = ?1"
                                    " AND needs_attention <> 0 ORDER BY changed_at DESC, op",
                                    "s", station);
-    return list_rows(query, arena, out);
+    return list_rows(query, false, arena, out);
 }
 
 /* A copy has a menu in another form than its row, so menus are parsed each time. */
