@@ -429,11 +429,23 @@ static void put_plan(struct maker *maker)
 
 /* ---- publishing ---- */
 
+static bool edits_kind(const struct studio *studio, const char *kind)
+{
+    bool does = false;
+    for (size_t i = 0; i < json_array_size(studio->edits); i++) {
+        does = does || str_equal(edit_at(studio->edits, i).thing.kind, kind);
+    }
+    return does;
+}
+
 static void publish(struct doing *doing, const struct studio_deed *deed)
 {
     struct studio *studio = doing->studio;
-    json_t *after = json_copy(studio->copy);
-    notice_dates_post(studio, after, doing->arena);
+    bool may_post = edits_kind(studio, "notice");
+    json_t *after = may_post ? json_copy(studio->copy) : json_incref(studio->copy);
+    if (may_post) {
+        notice_dates_post(studio, after, doing->arena);
+    }
     json_t *edits = json_equal(after, studio->copy)
                         ? json_incref(studio->edits)
                         : edits_between(studio->features, studio->base, after);
@@ -588,11 +600,7 @@ static void put_stale_sentences(struct maker *maker)
 static void put_stale_choices(struct maker *maker)
 {
     const struct studio *studio = maker->studio;
-    bool edits_team = false;
-    for (size_t i = 0; i < json_array_size(studio->edits); i++) {
-        edits_team = edits_team || str_equal(edit_at(studio->edits, i).thing.kind, "team");
-    }
-    if (!edits_team) {
+    if (!edits_kind(studio, "team")) {
         return;
     }
     json_t *followed = json_copy(studio->copy), *object;

@@ -535,7 +535,7 @@ static void compare_object(const struct mechanism *const *features, const json_t
 {
     char kind[THING_NAME_SIZE];
     const json_t *was = json_object_get(before, name), *now = json_object_get(after, name);
-    if (was == now || json_equal(was, now)) {
+    if (json_equal(was, now)) {
         return;
     }
     (void)snprintf(kind, sizeof kind, "%.*s", (int)strcspn(name, "/"), name);
@@ -552,13 +552,18 @@ json_t *edits_between(const struct mechanism *const *features, const json_t *bef
 {
     json_t *edits = json_array(), *object;
     const char *name;
+    size_t added = json_object_size(after);
     json_object_foreach((json_t *)before, name, object)
     {
-        compare_object(features, before, after, name, edits);
+        const json_t *now = json_object_get(after, name);
+        added -= now != NULL;
+        if (now != object) {
+            compare_object(features, before, after, name, edits);
+        }
     }
     json_object_foreach((json_t *)after, name, object)
     {
-        if (json_object_get(before, name) == NULL) {
+        if (added > 0 && json_object_get(before, name) == NULL) {
             compare_object(features, before, after, name, edits);
         }
     }

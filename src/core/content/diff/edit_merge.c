@@ -167,9 +167,15 @@ enum edit_fit edit_merge(struct merge *merge, json_t *copy, const struct edit *e
 
 json_t *edits_merge(json_t *copy, const json_t *edits)
 {
-    json_t *before = json_array_size(edits) > 0 ? json_copy(copy) : NULL, *others = json_array();
+    /* edit_is_stale_size reads only objects that the edits name. */
+    json_t *before = json_object(), *others = json_array();
+    char name[THING_NAME_SIZE];
     for (size_t i = 0; i < json_array_size(edits); i++) {
-        char name[THING_NAME_SIZE];
+        struct edit edit = edit_at(edits, i);
+        thing_name(&edit.thing, name);
+        json_object_set(before, name, json_object_get(copy, name));
+    }
+    for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         thing_name(&edit.thing, name);
         json_t *object = json_incref(json_object_get(copy, name));

@@ -88,22 +88,25 @@ static void check_still_to_come(struct checker *checker, const struct object *ob
     }
 }
 
-/* Whether a string in the value is one of the ids, or a session or an answer of one. */
+/* Whether a string in the value is one of the ids, or a session or an answer of one. An errand's
+ * card is skipped, because it has no references. */
 static bool mentions(const json_t *value, const json_t *ids)
 {
     const char *text = json_string_value(value), *key;
     json_t *member;
     if (text != NULL) {
-        return json_object_getn(ids, text, strcspn(text, ".")) != NULL;
+        /* An id is ASCII, so a Chinese text needs no look-up. */
+        return (unsigned char)text[0] < 0x80 &&
+               json_object_getn(ids, text, strcspn(text, ".")) != NULL;
     }
-    for (size_t i = 0; i < json_array_size(value); i++) {
+    for (size_t i = 0; json_is_array(value) && i < json_array_size(value); i++) {
         if (mentions(json_array_get(value, i), ids)) {
             return true;
         }
     }
     json_object_foreach((json_t *)value, key, member)
     {
-        if (mentions(member, ids)) {
+        if (!str_equal(key, "card") && mentions(member, ids)) {
             return true;
         }
     }

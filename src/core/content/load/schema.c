@@ -327,7 +327,8 @@ static const struct rule card_question_rules[] = {
 SHAPE(card_question, "a question", NULL);
 static const struct rule card_question_item = {.type = VALUE_OBJECT, .shape = &card_question_shape};
 
-/* These are no references, so that an errand can go while another names it. */
+/* These are no references, so that an errand can go while another names it. objects.c relies on a
+ * card having none. */
 static const struct rule replaced_item = {.type = VALUE_ID};
 #define CARD_FACT(name, word, icon, label)                                                         \
     {.key = word, .type = VALUE_BODY, .max = ERRAND_TEXT_MAX},
