@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/hash.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/i18n/word_list.h"
@@ -102,6 +103,22 @@ static int compare_named(const void *a, const void *b)
                                        : strcmp(left->page->id, right->page->id);
 }
 
+/* Removes most of the errands whose name no other has, and returns how many errands are left. */
+static size_t drop_unique(struct named_errand *all, size_t n, struct arena *scratch)
+{
+    size_t slots = 8 * n + 1, left = 0, *slot = arena_array(scratch, n, sizeof *slot);
+    uint32_t *counts = arena_array(scratch, slots, sizeof *counts);
+    for (size_t i = 0; i < n; i++) {
+        slot[i] = hash_words(HASH_BEGIN, all[i].name, strlen(all[i].name)) % slots;
+        counts[slot[i]]++;
+    }
+    for (size_t i = 0; i < n; i++) {
+        all[left] = all[i];
+        left += counts[slot[i]] > 1;
+    }
+    return left;
+}
+
 void errands_link(struct catalogue *catalogue, const char *const *identities, struct arena *arena)
 {
     struct arena scratch = {0};
@@ -119,6 +136,7 @@ void errands_link(struct catalogue *catalogue, const char *const *identities, st
                 2 * (page->card.checked != 0) + (page->station[0] != '\0'), page};
         }
     }
+    n = drop_unique(all, n, &scratch);
     qsort(all, n, sizeof *all, compare_named);
     for (size_t i = 0; i < n; i++) {
         for (size_t k = i + 1; k < n && str_equal(all[k].name, all[i].name); k++) {
