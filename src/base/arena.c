@@ -195,7 +195,8 @@ static struct arena_block *block_with_room(struct arena *arena, size_t size)
     return fresh;
 }
 
-void *arena_alloc(struct arena *arena, size_t size)
+/* The bytes are not cleared. */
+static void *take_bytes(struct arena *arena, size_t size)
 {
     assert(size <= SIZE_MAX / 2);
     size_t rounded = (size + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
@@ -206,6 +207,12 @@ void *arena_alloc(struct arena *arena, size_t size)
     if (block->used > block->touched) {
         block->touched = block->used;
     }
+    return p;
+}
+
+void *arena_alloc(struct arena *arena, size_t size)
+{
+    void *p = take_bytes(arena, size);
     if (size > 0) {
         memset(p, 0, size);
     }
@@ -220,7 +227,7 @@ void *arena_array(struct arena *arena, size_t n, size_t size)
 
 char *arena_strndup(struct arena *arena, const char *text, size_t len)
 {
-    char *copy = arena_alloc(arena, len + 1);
+    char *copy = take_bytes(arena, len + 1);
     if (len > 0) {
         memcpy(copy, text, len);
     }
