@@ -9,6 +9,7 @@
 #include "core/content/catalogue/parsed_rows.h"
 #include "core/content/diff/edit.h"
 #include "core/domain/member_name.h"
+#include "core/store/database/kept_rows.h"
 
 #define COLUMNS                                                                                    \
     "op, station, origin, name, at, starts_at, ends_at, changed_at, state, revision, own, back,"   \
@@ -288,12 +289,21 @@ json_t *publication_parse_row(struct store *store, const struct content_row *row
 static json_t *read_content(struct store *store, const char *station, const json_t *known)
 {
     struct arena arena = {0};
-    struct content_row *rows = NULL;
+    const struct row_set *kept = kept_rows_find(store);
+    struct content_row *rows = kept != NULL ? kept->rows : NULL;
+    size_t n = kept != NULL ? kept->n : store_content(store, station, &arena, &rows);
     json_t *copy = json_object();
-    for (size_t i = 0, n = store_content(store, station, &arena, &rows); i < n; i++) {
+    for (size_t i = 0; i < n; i++) {
+        if (kept != NULL && !kept_rows_is_for(kept, i, station)) {
+            continue;
+        }
         char name[THING_NAME_SIZE];
-        thing_name(&(struct thing){.kind = rows[i].kind, .id = rows[i].id}, name);
+        const struct thing thing = {.kind = rows[i].kind, .id = rows[i].id};
+        thing_name(&thing, name);
         json_t *object = json_incref(json_object_get(known, name));
+        if (object == NULL && kept != NULL && !thing_has_tiles(&thing)) {
+            object = json_incref(kept->objects[i]);
+        }
         json_object_set_new(copy, name,
                             object != NULL ? object : publication_parse_row(store, &rows[i]));
     }

@@ -11,6 +11,7 @@
 #include "core/content/catalogue/parsed.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/content/diff/edit.h"
+#include "core/store/database/kept_rows.h"
 #include "core/store/ops/parts.h"
 #include "core/store/records/promised.h"
 #include "core/store/records/retired.h"
@@ -43,7 +44,7 @@ static bool rows_load(const struct mechanism *const *features, const json_t *obj
             return false;
         }
     }
-    return catalogue_load_objects(features, objects, NULL, revision, arena, out) == OK;
+    return catalogue_load_objects(features, objects, revision, arena, out) == OK;
 }
 
 int64_t publication_last_load(struct store *store)
@@ -184,8 +185,10 @@ static bool tell(struct application *a, const char *kind, const char *id, const 
 }
 
 /* json NULL: it goes. Returns whether that is news. */
-static bool write_row(struct db *db, const char *kind, const char *id, const char *json)
+static bool write_row(struct store *store, const char *kind, const char *id, const char *json)
 {
+    struct db *db = store->db;
+    kept_rows_forget(store);
     if (json == NULL) {
         db_run(db, "DELETE FROM content WHERE kind = ?1 AND id = ?2", "ss", kind, id);
     } else {
@@ -202,7 +205,7 @@ void publish_row(struct application *a, const struct content_row *row, const jso
 {
     keep_promises(a->store, row->kind, row->id, row->json != NULL ? object : NULL, a->judged_at);
     (void)tell(a, row->kind, row->id, object, row->json,
-               write_row(a->store->db, row->kind, row->id, row->json));
+               write_row(a->store, row->kind, row->id, row->json));
 }
 
 static bool put_object(struct application *a, const json_t *row)
@@ -213,7 +216,8 @@ static bool put_object(struct application *a, const json_t *row)
     char *json = json_dumps(json_array_get(row, 2), JSON_COMPACT | JSON_SORT_KEYS);
     db_run(db, "INSERT INTO incoming(kind, id) VALUES(?1, ?2)", "ss", kind, id);
     keep_promises(a->store, kind, id, json_array_get(row, 2), a->judged_at);
-    bool moves = tell(a, kind, id, json_array_get(row, 2), json, write_row(db, kind, id, json));
+    bool moves =
+        tell(a, kind, id, json_array_get(row, 2), json, write_row(a->store, kind, id, json));
     free(json);
     return moves;
 }
@@ -234,6 +238,7 @@ static bool drop_absent(struct application *a)
         json_decref(object);
     }
     query_end(query);
+    kept_rows_forget(a->store);
     db_run(db, "DELETE FROM content WHERE (kind, id) NOT IN (SELECT kind, id FROM incoming)", "");
     return moves;
 }
@@ -394,7 +399,7 @@ static void merge_content(struct store *store, const char *key, const char *text
         plan_merge(store, id, text, body);
     } else {
         keep_promises(store, kind, id, body, store->env->wall(store->env->ctx));
-        (void)write_row(store->db, kind, id, body != NULL ? text : NULL);
+        (void)write_row(store, kind, id, body != NULL ? text : NULL);
     }
     note_change(store);
     if (str_equal(kind, content_kind_word(CONTENT_SOUNDS))) {

@@ -136,8 +136,8 @@ static void *compare_edits(void *argument)
         char why[200];
         size_t n = make_rows(&edited, step, rows);
         parsed_rows_trim(run->shared, n);
-        if (catalogue_load_known(mechanisms, rows, n, run->shared, 1, &edited.arena, &quick) !=
-                OK ||
+        if (catalogue_load_known(mechanisms, rows, n, NULL, run->shared, 1, &edited.arena,
+                                 &quick) != OK ||
             catalogue_load(mechanisms, rows, n, 1, &scratch, &plain, why, sizeof why) != OK) {
             run->differences++;
         } else {
@@ -191,8 +191,9 @@ static void test_a_faulty_page_fails_every_time(void)
     struct arena arena = {0};
     struct catalogue catalogue;
     for (size_t i = 0; i < 6; i++) {
-        CHECK_INT(catalogue_load_known(mechanisms, &rows[i % 3], 1, shared, 1, &arena, &catalogue),
-                  ERR_PARSE);
+        CHECK_INT(
+            catalogue_load_known(mechanisms, &rows[i % 3], 1, NULL, shared, 1, &arena, &catalogue),
+            ERR_PARSE);
     }
     arena_fini(&arena);
     parsed_rows_destroy(shared);
@@ -250,7 +251,8 @@ static void test_topics_hold_what_a_walk_finds(void)
         struct content_row rows[PAGES + 1];
         struct catalogue catalogue;
         size_t n = make_rows(&edited, 0, rows), topics_len = 0;
-        if (catalogue_load_known(mechanisms, rows, n, NULL, 1, &edited.arena, &catalogue) == OK) {
+        if (catalogue_load_known(mechanisms, rows, n, NULL, NULL, 1, &edited.arena, &catalogue) ==
+            OK) {
             const struct errand_topic *topics =
                 errands_group(&catalogue, "s1", &edited.arena, &topics_len);
             for (size_t i = 0; i < topics_len; i++) {

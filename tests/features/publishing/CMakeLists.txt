@@ -1,4 +1,5 @@
 yizhan_test(test_consequences SOURCES test_consequences.c LINKS studio_fixture)
+yizhan_test(test_kept_rows SOURCES test_kept_rows.c LINKS objects_fixture)
 yizhan_test(test_outliving SOURCES test_outliving.c section_list.c LINKS rights_story)
 yizhan_test(test_timetables SOURCES test_timetables.c LINKS studio_fixture)
 yizhan_long_tests(test_outliving test_timetables)

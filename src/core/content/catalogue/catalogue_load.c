@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <glib.h>
+
 #include "core/content/catalogue/errands.h"
 #include "core/content/catalogue/groups.h"
 #include "core/content/catalogue/id_index.h"
@@ -70,9 +72,9 @@ static int compare_parsed(const void *a, const void *b)
     return strcmp(left->id, right->id);
 }
 
-/* Where the rows' objects come from: an array of [kind, id, object], or else the rows' texts. */
+/* Where the rows' objects come from: an array beside the rows, or else the rows' texts. */
 struct row_source {
-    const json_t *objects;
+    json_t *const *objects;
     struct parsed_rows *known;
 };
 
@@ -81,17 +83,19 @@ static size_t parse_rows(struct reader *reader, const struct content_row *rows, 
                          struct row_source source, struct parsed *parsed)
 {
     size_t len = 0;
+    int kind = -1;
     for (size_t i = 0; i < n; i++) {
-        int kind = content_kind_parse(rows[i].kind);
+        if (i == 0 || strcmp(rows[i].kind, rows[i - 1].kind) != 0) {
+            kind = content_kind_parse(rows[i].kind);
+        }
         if (kind < 0 || kind == CONTENT_PICTURE || kind == CONTENT_SUBJECT ||
             kind == CONTENT_ORIGIN) {
             continue;
         }
         reader->kind = rows[i].kind;
         reader->id = rows[i].id;
-        json_t *object = source.objects != NULL
-                             ? json_incref(json_array_get(json_array_get(source.objects, i), 2))
-                             : parsed_rows_get(source.known, &rows[i]);
+        json_t *object = source.objects != NULL ? json_incref(source.objects[i])
+                                                : parsed_rows_get(source.known, &rows[i]);
         const struct kept_page *kept =
             kind == CONTENT_PAGE ? parsed_rows_find_page(source.known, object) : NULL;
         struct object_head head = kept != NULL ? kept->head : parsed_rows_read_head(object);
@@ -337,19 +341,19 @@ static void read_groupables(struct reader *reader, const struct parsed *parsed, 
 
 static void check_ids(struct reader *reader, const struct parsed *parsed, size_t len)
 {
-    json_t *seen = json_object();
+    GHashTable *seen = g_hash_table_new(g_str_hash, g_str_equal);
     for (size_t i = 0; i < len; i++) {
         if (i > 0 && parsed[i].kind != parsed[i - 1].kind) {
-            json_object_clear(seen);
+            g_hash_table_remove_all(seen);
         }
-        if (json_object_get(seen, parsed[i].id) != NULL) {
+        /* A kept page comes from a table or a copy, whose keys are unique. */
+        if (parsed[i].kept == NULL && !g_hash_table_add(seen, (void *)parsed[i].id)) {
             reader->kind = content_kind_word((enum content_kind)parsed[i].kind);
             reader->id = parsed[i].id;
             read_fail(reader, "the id", "there once only");
         }
-        json_object_set_new_nocheck(seen, parsed[i].id, json_true());
     }
-    json_decref(seen);
+    g_hash_table_destroy(seen);
 }
 
 static enum status load_rows(const struct mechanism *const *features,
@@ -404,33 +408,39 @@ enum status catalogue_load(const struct mechanism *const *features, const struct
 }
 
 enum status catalogue_load_known(const struct mechanism *const *features,
-                                 const struct content_row *rows, size_t n,
+                                 const struct content_row *rows, size_t n, json_t *const *objects,
                                  struct parsed_rows *known, int64_t revision, struct arena *arena,
                                  struct catalogue *out)
 {
     char why[256];
-    return load_rows(features, rows, n, (struct row_source){.known = known}, revision, arena, out,
+    return load_rows(features, rows, n, (struct row_source){objects, known}, revision, arena, out,
                      why, sizeof why);
 }
 
-enum status catalogue_load_objects(const struct mechanism *const *features, const json_t *objects,
-                                   struct parsed_rows *known, int64_t revision, struct arena *arena,
-                                   struct catalogue *out)
+struct content_row catalogue_make_row(const char *kind, const char *id, const json_t *object,
+                                      struct arena *arena)
 {
-    char why[256];
+    struct content_row row = {.kind = kind, .id = id};
+    /* The catalogue keeps subjects as text. */
+    if (strcmp(kind, content_kind_word(CONTENT_SUBJECT)) == 0) {
+        char *text = json_dumps(object, JSON_COMPACT | JSON_SORT_KEYS);
+        row.json = arena_strdup(arena, text);
+        free(text);
+    }
+    return row;
+}
+
+enum status catalogue_load_objects(const struct mechanism *const *features, const json_t *objects,
+                                   int64_t revision, struct arena *arena, struct catalogue *out)
+{
     size_t n = json_array_size(objects);
+    json_t **of_rows = arena_array(arena, n, sizeof *of_rows);
     struct content_row *rows = arena_array(arena, n, sizeof *rows);
     for (size_t i = 0; i < n; i++) {
         const json_t *row = json_array_get(objects, i);
-        rows[i].kind = arena_strdup(arena, json_string_value(json_array_get(row, 0)));
-        rows[i].id = arena_strdup(arena, json_string_value(json_array_get(row, 1)));
-        /* The catalogue keeps subjects as text. */
-        if (strcmp(rows[i].kind, content_kind_word(CONTENT_SUBJECT)) == 0) {
-            char *text = json_dumps(json_array_get(row, 2), JSON_COMPACT | JSON_SORT_KEYS);
-            rows[i].json = arena_strdup(arena, text);
-            free(text);
-        }
+        of_rows[i] = json_array_get(row, 2);
+        rows[i] = catalogue_make_row(json_string_value(json_array_get(row, 0)),
+                                     json_string_value(json_array_get(row, 1)), of_rows[i], arena);
     }
-    return load_rows(features, rows, n, (struct row_source){objects, known}, revision, arena, out,
-                     why, sizeof why);
+    return catalogue_load_known(features, rows, n, of_rows, NULL, revision, arena, out);
 }

@@ -8,17 +8,20 @@
 struct json_t;
 struct parsed_rows;
 
-/* Like catalogue_load. objects is an array of [kind, id, object], as in the op that publishes.
- * Pages that `known` has read are not read again; `known` may be NULL. */
+/* Like catalogue_load. objects is an array of [kind, id, object], as in the op that publishes. */
 enum status catalogue_load_objects(const struct mechanism *const *features,
-                                   const struct json_t *objects, struct parsed_rows *known,
-                                   int64_t revision, struct arena *arena,
-                                   struct catalogue *out) MUST_CHECK;
-/* Like catalogue_load. It takes the rows' objects from `known` (parsed_rows.h), which may be
- * NULL. */
+                                   const struct json_t *objects, int64_t revision,
+                                   struct arena *arena, struct catalogue *out) MUST_CHECK;
+/* Returns the row that catalogue_load_known needs beside this object. It points to kind and id. */
+struct content_row catalogue_make_row(const char *kind, const char *id, const struct json_t *object,
+                                      struct arena *arena);
+/* Like catalogue_load. `objects` has the object of each row. If it is NULL, the objects come from
+ * `known` (parsed_rows.h), which may be NULL too. Pages that `known` has read are not read again.
+ */
 enum status catalogue_load_known(const struct mechanism *const *features,
                                  const struct content_row *rows, size_t n,
-                                 struct parsed_rows *known, int64_t revision, struct arena *arena,
+                                 struct json_t *const *objects, struct parsed_rows *known,
+                                 int64_t revision, struct arena *arena,
                                  struct catalogue *out) MUST_CHECK;
 
 #endif

@@ -24,6 +24,7 @@ struct parsed_rows {
     GHashTable *pages;  /* maps a parsed object in `kinds` to its struct kept_page */
     struct arena arena; /* holds the memory of the cached pages */
     size_t page_bytes_left;
+    struct row_set *offered; /* or NULL */
 };
 
 struct object_head parsed_rows_read_head(const json_t *object)
@@ -53,6 +54,7 @@ struct parsed_rows *parsed_rows_create_lasting(void)
 void parsed_rows_destroy(struct parsed_rows *parsed)
 {
     if (parsed != NULL) {
+        parsed_rows_release_set(parsed->offered);
         json_decref(parsed->kinds);
         g_hash_table_destroy(parsed->pages);
         arena_fini(&parsed->arena);
@@ -88,6 +90,8 @@ static void keep_page(struct parsed_rows *parsed, const struct content_row *row,
     read_page(&reader, object, &kept->page);
     if (groups_read_groupable(&reader, CONTENT_PAGE, object, &kept->groupable) &&
         !reader.has_failed) {
+        /* With one copy of the id, a load has less memory to visit. */
+        kept->head.id = kept->groupable.id = kept->page.id;
         kept->identity = errands_identify(text_in(kept->page.name, LANG_ZH), &parsed->arena);
         g_hash_table_insert(parsed->pages, object, kept);
     }
@@ -144,4 +148,87 @@ void parsed_rows_trim(struct parsed_rows *parsed, size_t rows)
         parsed->len = 0;
     }
     pthread_mutex_unlock(&parsed->mutex);
+}
+
+/* ---- sets of rows ---- */
+
+int parsed_rows_compare(const void *a, const void *b)
+{
+    const struct content_row *left = a, *right = b;
+    int order = strcmp(left->kind, right->kind);
+    return order != 0 ? order : strcmp(left->id, right->id);
+}
+
+static struct row_set *acquire_offered(struct parsed_rows *parsed)
+{
+    pthread_mutex_lock(&parsed->mutex);
+    struct row_set *set = parsed->offered != NULL ? g_atomic_rc_box_acquire(parsed->offered) : NULL;
+    pthread_mutex_unlock(&parsed->mutex);
+    return set;
+}
+
+struct row_set *parsed_rows_make_set(struct parsed_rows *parsed, struct row_set fetched)
+{
+    struct row_set *set = g_atomic_rc_box_dup(sizeof fetched, &fetched);
+    if (parsed == NULL) {
+        return set;
+    }
+    struct row_set *old = acquire_offered(parsed);
+    set->objects = arena_array(&set->arena, set->n, sizeof *set->objects);
+    set->stations = arena_array(&set->arena, set->n, sizeof *set->stations);
+    for (size_t i = 0, k = 0, old_n = old != NULL ? old->n : 0; i < set->n; i++) {
+        struct content_row *row = &set->rows[i];
+        while (k < old_n && parsed_rows_compare(&old->rows[k], row) < 0) {
+            k++;
+        }
+        /* Walking both sets in step finds an unchanged page sooner than a look-up does. */
+        bool is_same = k < old_n && parsed_rows_find_page(parsed, old->objects[k]) != NULL &&
+                       parsed_rows_compare(&old->rows[k], row) == 0 &&
+                       str_equal(old->rows[k].json, row->json);
+        set->objects[i] = is_same ? json_incref(old->objects[k]) : parsed_rows_get(parsed, row);
+        const char *station = is_same
+                                  ? old->stations[k]
+                                  : json_string_value(json_object_get(set->objects[i], "station"));
+        /* These copies lie side by side, so a walk over them leaves the long texts alone. */
+        set->stations[i] = station != NULL ? arena_strdup(&set->arena, station) : NULL;
+        row->kind = arena_strdup(&set->arena, row->kind);
+        row->id = arena_strdup(&set->arena, row->id);
+    }
+    parsed_rows_release_set(old);
+    return set;
+}
+
+static void clear_set(void *box)
+{
+    struct row_set *set = box;
+    for (size_t i = 0; set->objects != NULL && i < set->n; i++) {
+        json_decref(set->objects[i]);
+    }
+    arena_fini(&set->arena);
+}
+
+void parsed_rows_release_set(struct row_set *set)
+{
+    if (set != NULL) {
+        g_atomic_rc_box_release_full(set, clear_set);
+    }
+}
+
+void parsed_rows_offer_set(struct parsed_rows *parsed, struct row_set *set)
+{
+    pthread_mutex_lock(&parsed->mutex);
+    struct row_set *replaced = parsed->offered;
+    parsed->offered = g_atomic_rc_box_acquire(set);
+    pthread_mutex_unlock(&parsed->mutex);
+    parsed_rows_release_set(replaced);
+}
+
+struct row_set *parsed_rows_take_set(struct parsed_rows *parsed, int64_t revision, int64_t edition)
+{
+    struct row_set *set = acquire_offered(parsed);
+    if (set != NULL && (set->revision != revision || set->edition != edition)) {
+        parsed_rows_release_set(set);
+        return NULL;
+    }
+    return set;
 }

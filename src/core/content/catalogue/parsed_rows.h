@@ -41,4 +41,27 @@ const struct kept_page *parsed_rows_find_page(struct parsed_rows *parsed,
 /* Tells it how many rows the content has now, so that removed rows do not pile up. */
 void parsed_rows_trim(struct parsed_rows *parsed, size_t rows);
 
+/* Orders two struct content_row by kind and id, for qsort. */
+int parsed_rows_compare(const void *a, const void *b);
+
+/* All rows of one state of the content, in that order. Threads share a set, so nobody may change
+ * it. */
+struct row_set {
+    int64_t revision, edition;
+    struct content_row *rows;
+    struct json_t **objects;
+    const char **stations; /* the member "station" of each object, or NULL where it has none */
+    size_t n;
+    struct arena arena; /* holds the arrays and the rows' texts */
+};
+/* Takes the arena of `fetched`, and adds the objects and stations unless `parsed` is NULL. The
+ * caller owns a reference. */
+struct row_set *parsed_rows_make_set(struct parsed_rows *parsed, struct row_set fetched);
+/* NULL is fine. */
+void parsed_rows_release_set(struct row_set *set);
+/* Replaces the set that parsed_rows_take_set finds. Its rows must have been committed. */
+void parsed_rows_offer_set(struct parsed_rows *parsed, struct row_set *set);
+/* Returns a reference to the offered set, or NULL unless that has this revision and edition. */
+struct row_set *parsed_rows_take_set(struct parsed_rows *parsed, int64_t revision, int64_t edition);
+
 #endif

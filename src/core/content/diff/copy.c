@@ -84,7 +84,7 @@ enum content_kind thing_kind(const struct thing *thing)
 
 bool thing_has_tiles(const struct thing *thing)
 {
-    return thing_kind(thing) == CONTENT_MENU || thing_kind(thing) == CONTENT_SEASON;
+    return str_equal(thing->kind, "menu") || str_equal(thing->kind, "season");
 }
 
 static const char *list_of(const struct thing *thing)

@@ -16,20 +16,22 @@ enum status copy_load_known(const struct mechanism *const *features, const json_
                             struct parsed_rows *known, int64_t revision, struct arena *arena,
                             struct catalogue *out)
 {
-    json_t *objects = json_array(), *object = NULL;
+    size_t n = 0, room = json_object_size(copy);
+    struct content_row *rows = arena_array(arena, room, sizeof *rows);
+    json_t **objects = arena_array(arena, room, sizeof *objects), *object = NULL;
     const char *name = NULL;
     json_object_foreach((json_t *)copy, name, object)
     {
         size_t len = strcspn(name, "/");
         const char *kind = arena_strndup(arena, name, len);
-        json_t *row =
-            json_pack("[sso]", kind, name + len + 1, content_object_as_published(kind, object));
-        if (json_array_append_new(objects, row) != 0) {
-            json_decref(objects);
-            return ERR_PARSE;
-        }
+        objects[n] = content_object_as_published(kind, object);
+        rows[n] = catalogue_make_row(kind, name + len + 1, objects[n], arena);
+        n++;
     }
-    enum status status = catalogue_load_objects(features, objects, known, revision, arena, out);
-    json_decref(objects);
+    enum status status =
+        catalogue_load_known(features, rows, n, objects, known, revision, arena, out);
+    while (n > 0) {
+        json_decref(objects[--n]);
+    }
     return status;
 }

@@ -12,6 +12,7 @@
 #include "core/content/catalogue/parsed_rows.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/store/database/colleagues.h"
+#include "core/store/database/kept_rows.h"
 #include "core/store/database/schema.h"
 #include "core/store/database/spare.h"
 #include "core/store/disk/damage.h"
@@ -150,6 +151,17 @@ out:
     return status;
 }
 
+/* store->catalogue points to the first member of one of these. */
+struct loaded_content {
+    struct catalogue catalogue;
+    struct row_set *kept; /* NULL unless the store shares its rows and has written none since */
+};
+
+static struct row_set *get_kept_rows(const struct store *store)
+{
+    return store->catalogue != NULL ? ((struct loaded_content *)store->catalogue)->kept : NULL;
+}
+
 void store_share_rows(struct store *store, struct parsed_rows *rows)
 {
     if (store->shared_rows != NULL) {
@@ -181,6 +193,7 @@ void store_close(struct store *store)
         store->traits_fini(store->traits);
     }
     db_close(store->db);
+    kept_rows_forget(store);
     arena_fini(&store->catalogue_arena);
     keys_wipe(store->vault, sizeof *store->vault);
     free(store->vault);
@@ -234,13 +247,16 @@ void edition_add(struct store *store)
     store_meta_int_set(store, META_EDITION, store_meta_int(store, META_EDITION, 0) + 1);
 }
 
+static bool is_catalogue_old(struct store *store)
+{
+    return store->catalogue->revision != revision_in_force(store) ||
+           store->catalogue->edition != store_edition(store);
+}
+
 static void forget_if_old(struct store *store)
 {
     int64_t outages = store_outages(store);
-    if (store->catalogue != NULL &&
-        (store->catalogue->revision != revision_in_force(store) ||
-         store->catalogue->edition != store_edition(store)) &&
-        store_outages(store) == outages) {
+    if (store->catalogue != NULL && is_catalogue_old(store) && store_outages(store) == outages) {
         catalogue_forget(store);
     }
 }
@@ -288,6 +304,9 @@ enum status store_commit(struct store *store)
     }
     store->is_in_batch = false;
     db_set_batch(store->db, false);
+    if (get_kept_rows(store) != NULL) {
+        parsed_rows_offer_set(store->shared_rows, get_kept_rows(store));
+    }
     spare_follow(store);
     return OK;
 }
@@ -441,18 +460,33 @@ struct db *store_db(struct store *store)
 
 /* ---- content ---- */
 
+const struct row_set *kept_rows_find(struct store *store)
+{
+    return get_kept_rows(store) != NULL && !is_catalogue_old(store) ? get_kept_rows(store) : NULL;
+}
+
+void kept_rows_forget(struct store *store)
+{
+    if (store->catalogue != NULL) {
+        parsed_rows_release_set(get_kept_rows(store));
+        ((struct loaded_content *)store->catalogue)->kept = NULL;
+    }
+}
+
 void catalogue_forget(struct store *store)
 {
+    kept_rows_forget(store);
     store->catalogue = NULL;
     store->knows_setup = false;
     arena_reset(&store->catalogue_arena);
 }
 
-static int compare_rows(const void *a, const void *b)
+bool kept_rows_is_for(const struct row_set *kept, size_t i, const char *station)
 {
-    const struct content_row *left = a, *right = b;
-    int order = strcmp(left->kind, right->kind);
-    return order != 0 ? order : strcmp(left->id, right->id);
+    const struct content_row *row = &kept->rows[i];
+    const char *of = str_equal(row->kind, "station") ? row->id : kept->stations[i];
+    return station[0] == '\0' || str_equal(row->kind, "sounds") ||
+           (of != NULL && catalogue_is_for(of, station));
 }
 
 size_t store_content(struct store *store, const char *station, struct arena *arena,
@@ -480,7 +514,7 @@ size_t store_content(struct store *store, const char *station, struct arena *are
     }
     query_end(query);
     if (station[0] != '\0' && len > 0) { /* The database would copy every body to sort these. */
-        qsort(rows, len, sizeof *rows, compare_rows);
+        qsort(rows, len, sizeof *rows, parsed_rows_compare);
     }
     for (size_t m = 0; !is_hub(store) && store->mechanisms[m] != NULL; m++) {
         if (store->mechanisms[m]->amend != NULL) {
@@ -492,23 +526,26 @@ size_t store_content(struct store *store, const char *station, struct arena *are
 }
 
 /* A newer hub's content may hold what this program cannot read; that is left out, and the rest
- * goes on. Returns how many rows are left. */
-static size_t drop_unreadable(struct store *store, struct content_row *rows, size_t n)
+ * goes on. */
+static enum status load_readable(struct store *store, const struct row_set *set,
+                                 struct catalogue *out)
 {
+    struct content_row *rows = arena_array(&store->catalogue_arena, set->n, sizeof *rows);
+    char why[256] = "";
     size_t kept = 0;
-    for (size_t i = 0; i < n; i++) {
+    for (size_t i = 0; i < set->n; i++) {
         struct arena arena = {0};
         struct catalogue alone;
-        char why[256] = "";
-        if (catalogue_load(store->mechanisms, &rows[i], 1, 0, &arena, &alone, why, sizeof why) ==
-            OK) {
-            rows[kept++] = rows[i];
+        if (catalogue_load(store->mechanisms, &set->rows[i], 1, 0, &arena, &alone, why,
+                           sizeof why) == OK) {
+            rows[kept++] = set->rows[i];
         } else {
             LOG_ERR("%s: skipped an invalid content entry: %s", store->path, why);
         }
         arena_fini(&arena);
     }
-    return kept;
+    return catalogue_load(store->mechanisms, rows, kept, set->revision, &store->catalogue_arena,
+                          out, why, sizeof why);
 }
 
 json_t *store_timelines(struct store *store, const char *station)
@@ -562,23 +599,30 @@ const struct catalogue *store_catalogue_locked(struct store *store)
     struct rehearsal_pause pause = db_pause_rehearsal(store->db);
     /* Before the rows: what another connection brings meanwhile is then noticed. */
     int64_t revision = revision_in_force(store), edition = store_edition(store);
-    struct content_row *rows = NULL;
-    struct arena rows_arena = {0};
-    size_t n = store_content(store, "", &rows_arena, &rows);
-    struct catalogue *catalogue = arena_alloc(&store->catalogue_arena, sizeof *catalogue);
-    parsed_rows_trim(store->shared_rows, n);
-    enum status status = catalogue_load_known(store->mechanisms, rows, n, store_parsed_rows(store),
-                                              revision, &store->catalogue_arena, catalogue);
-    if (status != OK) {
-        char why[256] = "";
-        n = drop_unreadable(store, rows, n);
-        status = catalogue_load(store->mechanisms, rows, n, revision, &store->catalogue_arena,
-                                catalogue, why, sizeof why);
+    struct loaded_content *loaded = arena_alloc(&store->catalogue_arena, sizeof *loaded);
+    struct catalogue *catalogue = &loaded->catalogue;
+    /* A writer's own rows may be ahead of its revision, so only a reader takes the offered ones. */
+    struct row_set *set = store->is_read_only && store->shared_rows != NULL
+                              ? parsed_rows_take_set(store->shared_rows, revision, edition)
+                              : NULL;
+    if (set == NULL) {
+        struct row_set fetched = {.revision = revision, .edition = edition};
+        fetched.n = store_content(store, "", &fetched.arena, &fetched.rows);
+        parsed_rows_trim(store->shared_rows, fetched.n);
+        set = parsed_rows_make_set(store->shared_rows, fetched);
+    }
+    enum status status = catalogue_load_known(store->mechanisms, set->rows, set->n, set->objects,
+                                              store_parsed_rows(store), revision,
+                                              &store->catalogue_arena, catalogue);
+    if (status == OK && store->shared_rows != NULL && store_failures(store) == failures) {
+        loaded->kept = set;
+    } else {
+        status = status == OK ? OK : load_readable(store, set, catalogue);
+        parsed_rows_release_set(set);
     }
     /* What is in the table was checked before it was published; anything else is a bug. */
     assert(status == OK);
     (void)status;
-    arena_fini(&rows_arena);
     json_t *timelines = store_timelines(store, "");
     timetable_load(catalogue, timelines, &store->catalogue_arena);
     json_decref(timelines);

@@ -38,7 +38,7 @@ static int32_t find_meaning(struct survey *survey, struct spot spot)
                              json_word(survey->sheet.seen, "id"), survey->sheet.seen);
     struct catalogue *catalogue = arena_alloc(&survey->scratch, sizeof *catalogue);
     int32_t meaning = -1;
-    if (catalogue_load_objects(mechanisms, rows, NULL, 1, &survey->scratch, catalogue) == OK) {
+    if (catalogue_load_objects(mechanisms, rows, 1, &survey->scratch, catalogue) == OK) {
         bool is_listed = meaning_read(catalogue, key, &meaning);
         if (!is_listed) {
             fprintf(stderr, "add %s to meaning.c\n", name);
