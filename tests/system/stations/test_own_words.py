@@ -279,13 +279,18 @@ class InBrowser(PageTest):
         browser.ask("DOM.setFileInputFiles", files=files, objectId=field["result"]["objectId"])
         browser.wait("document.querySelector('.poster-field .error').innerText.includes('9.png')")
         self.check_with_axe(browser, "posters")
-        browser.follow("main form .primary")
+        for first, problem in (("3月1日", True), ("明天", False)):
+            browser.value(f"document.getElementById('f.from').value = '{first}'")
+            browser.follow("main form .primary")
+            self.assertEqual("结束比开始还早" in browser.text(), problem)
         posters = [body for name, body in read_content(self.hub).items()
                    if name.startswith("notice/")]
         self.assertEqual(len({body["photo"] for body in posters}), 9)
+        self.assertEqual({body["from"] for body in posters}, {"2027-01-13"})
         browser.go("/content/posters")
         self.look("posters")
 
+        self.stage.clocks.pass_s(86400)
         kiosk = self.own.start_kiosk()
         self.assertNotIn("海报", kiosk.settled().text())
 

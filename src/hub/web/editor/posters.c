@@ -16,17 +16,29 @@
 
 enum { POSTERS_MAX = 9, USUAL_DAYS = 30 };
 
+struct poster_day {
+    const char *field, *typed, *problem;
+    day_number day;
+};
+
 struct poster_form {
     struct uploaded_picture pictures[POSTERS_MAX];
     size_t n;
-    const char *typed_day;
-    day_number today, until;
-    const char *problem, *day_problem;
+    day_number today;
+    struct poster_day from, until;
+    const char *problem;
 };
 
 static const char *name_field(struct arena *arena, size_t place)
 {
     return arena_printf(arena, "poster%zu", place);
+}
+
+static void read_day(const struct turn *turn, day_number today, struct poster_day *one)
+{
+    one->typed = form_take_pasted(turn->request->form, one->field, false, turn->arena);
+    one->problem =
+        moment_read_day(one->typed, moment_look_ahead(today), turn->lang, turn->arena, &one->day);
 }
 
 static void read_form(const struct turn *turn, struct poster_form *form)
@@ -43,17 +55,18 @@ static void read_form(const struct turn *turn, struct poster_form *form)
     if (form->n == 0 && form->problem == NULL) {
         form->problem = text_get(turn->lang, MSG_NOTICE_FORM_POSTERS_NONE);
     }
-    form->typed_day = form_take_pasted(sent, "f.until", false, turn->arena);
-    form->day_problem = moment_read_day(form->typed_day, moment_look_ahead(form->today), turn->lang,
-                                        turn->arena, &form->until);
-    if (form->day_problem == NULL && form->until < form->today) {
-        form->day_problem = text_get(turn->lang, MSG_OUTAGE_FORM_IS_PAST);
+    read_day(turn, form->today, &form->from);
+    read_day(turn, form->today, &form->until);
+    day_number start = form->from.day > form->today ? form->from.day : form->today;
+    if (form->until.problem == NULL && form->until.day < start) {
+        form->until.problem = text_fmt(turn->arena, turn->lang, MSG_CHECK_UNTIL,
+                                       text_day(turn->arena, turn->lang, instant_of_day(start, 0)));
     }
 }
 
 /* Returns a copy of the content with a notice added for each uploaded poster; the caller owns it. A
- * notice's id is derived from the picture's hash, so uploading a picture again only changes the end
- * date of its existing notice. */
+ * notice's id is derived from the picture's hash, so uploading a picture again only changes the
+ * days of its existing notice. */
 static json_t *add_posters(const struct editor_place *place, const struct poster_form *form)
 {
     const json_t *before = objects_content(place->sitting->studio);
@@ -67,12 +80,16 @@ static json_t *add_posters(const struct editor_place *place, const struct poster
         edit_make_id("poster", station, one->hash, id);
         json_t *notice =
             json_pack("{ss ss ss sO sb so so s{sO ss si si}}", "id", id, "station", station, "kind",
-                      "news", "title", name, "poster", true, "from", json_make_day(form->today),
-                      "until", json_make_day(form->until), "photo", "name", name, "picture",
+                      "news", "title", name, "poster", true, "from", json_make_day(form->from.day),
+                      "until", json_make_day(form->until.day), "photo", "name", name, "picture",
                       one->hash, "width", one->width_px, "height", one->height_px);
-        bool is_known = copy_object(before, "notice", id) != NULL;
-        (void)copy_set(after, &(struct thing){"notice", id, "", is_known ? "until" : ""},
-                       is_known ? json_object_get(notice, "until") : notice);
+        if (copy_object(before, "notice", id) == NULL) {
+            (void)copy_set(after, &(struct thing){"notice", id, "", ""}, notice);
+        }
+        (void)copy_set(after, &(struct thing){"notice", id, "", "from"},
+                       json_object_get(notice, "from"));
+        (void)copy_set(after, &(struct thing){"notice", id, "", "until"},
+                       json_object_get(notice, "until"));
         json_decref(notice);
     }
     json_decref(name);
@@ -113,6 +130,13 @@ static void put_pictures(struct html *html, const struct poster_form *form)
                html_say(html, MSG_NOTICE_FORM_POSTERS_SCRIPT), form->problem);
 }
 
+static void put_day(struct html *html, enum msg label, const struct poster_day *one)
+{
+    html_input(html,
+               (struct web_field){html_say(html, label), one->field, one->typed, .id = one->field,
+                                  .error = one->problem, .more = html_moment(html, MOMENT_DAY)});
+}
+
 static enum counter_next put_page(const struct editor_place *place, const struct poster_form *form)
 {
     struct turn *turn = place->turn;
@@ -127,10 +151,8 @@ static enum counter_next put_page(const struct editor_place *place, const struct
     html_write(&html, "<div class=\"body stack\"><p>%s</p>",
                html_say(&html, MSG_NOTICE_FORM_POSTERS));
     put_pictures(&html, form);
-    html_input(&html,
-               (struct web_field){html_say(&html, MSG_KEY_NOTICE_UNTIL), "f.until", form->typed_day,
-                                  .id = "f.until", .error = form->day_problem,
-                                  .more = html_moment(&html, MOMENT_DAY)});
+    put_day(&html, MSG_KEY_NOTICE_FROM, &form->from);
+    put_day(&html, MSG_KEY_NOTICE_UNTIL, &form->until);
     html_write(&html, "</div><footer>");
     const struct catalogue *catalogue = store_catalogue(turn->store);
     if (station_choice_is_offered(catalogue, &turn->member)) {
@@ -147,18 +169,21 @@ static enum counter_next put_page(const struct editor_place *place, const struct
 enum counter_next editor_handle_posters(struct turn *turn)
 {
     const struct env *env = turn->counter->env;
-    struct poster_form form = {.today = day_of_instant(env->wall(env->ctx))};
+    struct poster_form form = {.today = day_of_instant(env->wall(env->ctx)),
+                               .from.field = "f.from",
+                               .until.field = "f.until"};
     struct editor_place place;
     if (!place_enter(turn, &place)) {
         return COUNTER_ANSWERS;
     }
     place.kind = CONTENT_NOTICE;
     if (turn->request->form == NULL) {
-        form.typed_day = moment_write_day(form.today + USUAL_DAYS, turn->arena);
+        form.from.typed = moment_write_day(form.today, turn->arena);
+        form.until.typed = moment_write_day(form.today + USUAL_DAYS, turn->arena);
         return put_page(&place, &form);
     }
     read_form(turn, &form);
-    if (form.problem != NULL || form.day_problem != NULL) {
+    if (form.problem != NULL || form.from.problem != NULL || form.until.problem != NULL) {
         return put_page(&place, &form);
     }
     struct studio *studio = place.sitting->studio;
