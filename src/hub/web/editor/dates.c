@@ -3,12 +3,14 @@
 #include "core/content/catalogue/catalogue_read.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/content/diff/copy.h"
+#include "core/content/load/check.h"
 #include "hub/web/editor/sheet.h"
 
 enum { DATES_SHOWN = 3, DAYS_AHEAD = 2 * 366, WHY_SIZE = 200 };
 
-/* Returns false while the rhythm is incomplete. */
-static bool read_rhythm(const struct sheet *sheet, struct recurrence *out)
+/* Returns false while the rhythm is incomplete. *ends_s stays as it is without an hour of ending.
+ */
+static bool read_rhythm(const struct sheet *sheet, struct recurrence *out, int32_t *ends_s)
 {
     struct sheet copy = *sheet;
     char why[WHY_SIZE];
@@ -27,6 +29,7 @@ static bool read_rhythm(const struct sheet *sheet, struct recurrence *out)
         read_queue(&reader, row, &queue);
         json_decref(row);
     }
+    (void)clock_parse(json_word(object, "ends"), ends_s);
     json_decref(object);
     *out = queue.recurrence;
     return is_whole && !reader.has_failed;
@@ -43,11 +46,13 @@ static const char *say_days(const struct sheet *sheet, const day_number *days, s
     return text_join(sheet->arena, sheet->lang, words, n);
 }
 
-static void put_days(const struct sheet *sheet, struct html *html, struct recurrence rhythm)
+static void put_days(const struct sheet *sheet, struct html *html, struct recurrence rhythm,
+                     int32_t ends_s)
 {
     const struct calendar *calendar = &store_catalogue(sheet->store)->calendar;
     day_number days[DATES_SHOWN], skipped[DATES_SHOWN];
-    day_number first = rhythm.from > sheet->today ? rhythm.from : sheet->today;
+    day_number first = sheet->today + (instant_of_day(sheet->today, ends_s) <= html->now);
+    first = rhythm.from > first ? rhythm.from : first;
     size_t n = recurrence_days(&rhythm, calendar, first, first + DAYS_AHEAD, days, DATES_SHOWN);
     if (n == 0) {
         html_write(html, "%s", html_say(html, MSG_EDITOR_NO_DATES));
@@ -91,9 +96,10 @@ static void put_planned(const struct sheet *sheet, struct html *html)
 void sheet_put_dates(const struct sheet *sheet, struct html *html)
 {
     struct recurrence rhythm;
+    int32_t ends_s = DAY_S;
     html_write(html, "<p class=\"next-dates\" id=\"next-dates\" role=\"status\" data-follows>");
-    if (read_rhythm(sheet, &rhythm)) {
-        put_days(sheet, html, rhythm);
+    if (read_rhythm(sheet, &rhythm, &ends_s)) {
+        put_days(sheet, html, rhythm, ends_s);
     } else {
         html_write(html, "%s", html_say(html, MSG_EDITOR_DATES_TO_COME));
     }

@@ -69,6 +69,8 @@ class EditorTest(PageTest):
         self.fill("name", "手机课堂")
         browser.run("editor['f.category'].value = 'learn'")
         browser.click(named("repeat.weekdays.tue"))
+        self.fill("ends", "8:00")  # Today's is over.
+        browser.wait("/：.1月19日/.test(document.getElementById('next-dates').innerText)")
         self.fill("starts", "15：00")
         browser.press("Tab", 9)
         self.fill("ends", "16:30")
@@ -147,8 +149,7 @@ class EditorTest(PageTest):
         browser.click(named("homes.resident"))
         self.look("request")
         self.publish()
-        self.tap_tile(self.id_of("request", "借轮椅"))
-        self.assertIn("送到家门口", self.kiosk.tree().text())
+        self.assertIn("用多久？", self.tap_tile(self.id_of("request", "借轮椅")).text())
 
     def publish_page_with_picture(self):
         browser = self.browser
