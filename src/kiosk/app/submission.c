@@ -75,6 +75,7 @@ void app_send(struct app *app, const struct intent *intent, struct effects *effe
     if (submission->intent.kind == OP_CARD && submission->job != 0) {
         effects_add(effects, &(struct effect){.kind = EFFECT_PRINT_CANCEL, .arg = submission->job});
     }
+    submission->is_changed &= str_equal(intent_ticket(intent), submission->answer.ticket);
     submission->intent = *intent;
     if (!card_attach(app, &submission->intent)) {
         wipe_memory(submission, sizeof *submission);

@@ -273,7 +273,7 @@ static void put_top(const struct canvas *canvas, struct column *column,
     number_show(app->visit.lookup.dates_n > 0 ? app->visit.lookup.slip : ticket->number, number);
     bool is_staff = clerk_is_in(&app->visit.staff.clerk);
     const char *line = is_staff ? number : TF(canvas, MSG_TICKET_NUMBER, number);
-    if (!ticket->view.is_request && ticket->view.seats > 1) {
+    if (!ticket->view.is_request && (ticket->view.seats > 1 || ticket->view.is_changed)) {
         line = arena_printf(canvas->arena, "%s · %s", line,
                             TF(canvas, MSG_SESSION_PARTY_COUNT, TN(canvas, ticket->view.seats)));
     }
