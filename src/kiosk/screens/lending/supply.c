@@ -61,7 +61,7 @@ static const char *next_season_words(const struct canvas *canvas, const struct s
     for (int ahead = 1; ahead <= YEAR_DAYS; ahead++) {
         if (supply_is_in_season(&supply->terms, today + ahead)) {
             instant at = canvas->app->setup.now + (instant)ahead * DAY_S;
-            return TF(canvas, MSG_SUPPLY_AGAIN, text_day(canvas->arena, canvas->lang, at));
+            return TF(canvas, MSG_SUPPLY_FROM, text_day(canvas->arena, canvas->lang, at));
         }
     }
     return NULL;
