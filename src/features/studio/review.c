@@ -12,6 +12,7 @@
 #include "core/content/diff/repointed.h"
 #include "core/content/facts/stale.h"
 #include "core/content/facts/team_choices.h"
+#include "features/studio/errand_check.h"
 #include "features/studio/fold.h"
 #include "features/studio/impact.h"
 #include "features/studio/new_promises.h"
@@ -162,6 +163,10 @@ static const char *whom_of(struct maker *maker, const struct edit *edit, bool af
                    : NULL;
     case CONTENT_CALENDAR:
         return T(maker, MSG_STUDIO_WHOM_EVERYWHERE);
+    case CONTENT_FIGURE:
+    case CONTENT_OVERVIEW:
+    case CONTENT_REPORT:
+        return T(maker, MSG_STUDIO_WHOM_STAFF);
     case CONTENT_GIFT:
         return T(maker, MSG_VISITOR_RIDER);
     default:
@@ -735,6 +740,7 @@ bool studio_make_review(struct maker *maker)
     plans_put_conflicts(maker);
     notice_dates_put_offers(maker);
     old_details_put_offers(maker);
+    errand_check_put_offers(maker);
     event_rooms_put_offers(maker);
     copies_put_offers(maker);
     timetable_put_question(maker);

@@ -53,12 +53,22 @@ class GuideTest(StationTest):
         typed = {"f.card." + key: words for key, words in facts.items()}
         self.manager.publish(submit(self.client, page, 'id="editor"', {"do": "publish", **typed}))
 
-    def add_by_hand(self, name, **facts):
-        page = self.client.get(next(link for link in self.guide.open().links if "/new/" in link))
-        typed = {"f.card." + key: words for key, words in facts.items()}
+    def add_by_hand(self, name, is_confirmed=False, **facts):
+        """A new errand is confirmed, and a copy of a shipped one is not."""
+        page = (self.client.get(next(link for link in self.guide.open().links if "/new/" in link))
+                if is_confirmed else self.open(f"content/page/copy/{self.find_bare()}"))
+        typed = {key: "" for form in page.forms for key in form.shown
+                 if re.match(r"f\.(card|name\.|line|found_by)", key)}
+        typed |= {"f.card." + key: words for key, words in facts.items()}
         self.manager.publish(submit(self.client, page, 'id="editor"',
                                     {"do": "publish", "f.name": name, **typed}))
         return next(one["id"] for one in self.guide.read_pages().values() if one["name"] == name)
+
+    def find_bare(self):
+        """Returns a shipped errand that has only a card of plain texts."""
+        return next(one["id"] for one in self.guide.read_pages().values()
+                    if "card" in one and "sections" not in one
+                    and not {"questions", "loaded"} & set(one["card"]))
 
     def read_at_desk(self, errand):
         return read_words(self.client.get(f"/counter/search?read=page.{errand}"))
@@ -274,6 +284,22 @@ class Changes(GuideTest):
         self.edit(errand, when="周四")
         self.assertIn("2027年1月12日", self.read_at_desk(errand))
 
+    def test_her_own_errand_is_confirmed_and_replaces_ours(self):
+        shipped = self.find_bare()
+        name, = (one["name"]["zh"] for one in self.guide.read_pages().values()
+                 if one["id"] == shipped)
+        own = self.add_by_hand(name, is_confirmed=True, bring="身份证")
+        self.assertNotIn("通用信息", self.read_at_desk(own))
+        self.assertNotIn(shipped, text(self.guide.open()))
+
+    def test_the_review_offers_to_confirm_an_edited_errand(self):
+        errand = self.find_bare()
+        review = submit(self.client, self.open(f"content/page/edit/{errand}"), 'id="editor"',
+                        {"do": "publish", "f.card.bring": "身份证"})
+        self.manager.publish(submit(self.client, review, f'data-part="confirm.{errand}"',
+                                    {"part": f"confirm.{errand}"}))
+        self.assertRegex(self.read_at_desk(errand), "^(?s:(?!.*通用信息).*身份证.*2027年1月12日)")
+
     def test_her_row_replaces_an_unconfirmed_errand(self):
         same, similar = (self.add_by_hand(name, bring="旧证") for name in ("甲补贴", "乙证件申领、年检"))
         preview = self.guide.preview(write_csv([("事项", "地点"), ("申请甲补贴", "一楼"), ("乙证件", "二楼")]))
@@ -287,7 +313,7 @@ class Changes(GuideTest):
     def test_loading_again_asks_about_an_errand_that_is_still_listed_twice(self):
         table = write_csv([("事项", "地点"), ("乙证件", "二楼")])
         self.guide.load(table)
-        similar = self.add_by_hand("乙证件申领、年检")
+        similar = self.add_by_hand("乙证件申领、年检", bring="旧证")
         preview = self.guide.preview(table)
         form, = (form for form in preview.forms if form.has_file)
         done = self.guide.confirm(preview, **{name: "0" for name in form.fields if "same." in name})

@@ -93,7 +93,10 @@ static json_t *get_original(const struct editor_place *place, const struct shape
         }
     }
     if (place->page == EDITOR_NEW && str_equal(place->id, EDITOR_NEW_ERRAND)) {
-        return json_pack("{s:s, s:{}}", "icon", "stamp", "card");
+        /* An errand that staff write themselves is confirmed, like a row of their own list. */
+        const struct env *env = place->turn->counter->env;
+        return json_pack("{s:s, s:{s:o}}", "icon", "stamp", "card", "checked",
+                         json_make_day(day_of_instant(env->wall(env->ctx))));
     }
     return object != NULL ? object : json_object();
 }
