@@ -121,12 +121,15 @@ static void put_texts(struct html *html, const struct drawn *drawn, size_t look)
 static void put_look(struct html *html, const struct drawn *drawn, size_t look)
 {
     const char *link = picture_link(html, drawn, look, 0);
-    html_write(
-        html,
-        "<div class=\"preview-look %s %s\"><a class=\"preview-screen\" href=\"%s\" target=\"_blank\">"
-        "<img loading=\"lazy\" src=\"%s\" width=\"%d\" height=\"%d\" alt=\"%s\"></a>\n",
-        lang_word(look), size_word(look), link, link, drawn->screen.width_px,
-        drawn->screen.height_px, page_name(html, look, 0));
+    html_write(html, "<div class=\"preview-look %s %s\">", lang_word(look), size_word(look));
+    if (str_equal(size_word(look), "large")) {
+        html_write(html, "<p class=\"hint\">%s</p>", html_say(html, MSG_PREVIEW_CARD_LARGE));
+    }
+    html_write(html,
+               "<a class=\"preview-screen\" href=\"%s\" target=\"_blank\">"
+               "<img loading=\"lazy\" src=\"%s\" width=\"%d\" height=\"%d\" alt=\"%s\"></a>\n",
+               link, link, drawn->screen.width_px, drawn->screen.height_px,
+               page_name(html, look, 0));
     put_page_links(html, drawn, look);
     if (json_is_true(json_object_get(json_array_get(drawn->looks, look), "has_more"))) {
         html_write(html, "<p class=\"hint\">%s</p>", html_say(html, MSG_PREVIEW_CARD_HAS_MORE));
