@@ -24,7 +24,7 @@ static void put_chart(struct html *html, const struct use_question *question, co
         busiest = visits[i] > visits[busiest] ? i : busiest;
         sum += visits[i] > 0 ? visits[i] : 0;
     }
-    int64_t most = visits[busiest];
+    int64_t most = visits[busiest], scale = most > 0 ? most : 1;
     if (most < 0) {
         html_write(html, "<p class=\"muted\">%s</p>", html_say(html, MSG_USE_NO_TOTALS));
         return;
@@ -32,7 +32,7 @@ static void put_chart(struct html *html, const struct use_question *question, co
     html_write(html, "<svg class=\"chart\" height=\"%d\" role=\"img\" aria-label=\"%s\">",
                CHART_HEIGHT, html_say(html, MSG_USE_BY_DAY_LABEL, sum, most));
     for (int i = 0; i < days; i++) {
-        int64_t height = visits[i] > 0 ? 3 + visits[i] * (CHART_BASE - CHART_TOP - 3) / most : 1;
+        int64_t height = visits[i] > 0 ? 3 + visits[i] * (CHART_BASE - CHART_TOP - 3) / scale : 1;
         if (visits[i] >= 0) {
             html_write(html, "<rect class=\"dot\" x=\"%s\" y=\"%d\" width=\"%s\" height=\"%d\"/>",
                        place(html, 4 * i, days), CHART_BASE - height, place(html, 3, days), height);
