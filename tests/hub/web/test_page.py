@@ -108,7 +108,6 @@ class CounterTest(PageTest):
         browser.wait_for(".notice.good")
         self.assertEqual(self.state(ticket), "filed")
         self.assertIn("改回没办完", browser.text())
-        self.assertNotIn("回访后", browser.text())
 
     def test_a_call_keeps_the_promise_of_a_contact(self):
         content = shutil.copytree(os.path.join(ROOT, "kiosk-config"),

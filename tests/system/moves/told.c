@@ -240,11 +240,11 @@ int main(int argc, char **argv)
     }
     read_content(&content, argv[1], argv[2]);
     play_all(&told, &content, first, skips_bookings ? 0 : count, play);
-    printf("%lld histories, %lld moves:", (long long)count, (long long)told.walk.steps);
-    for (const struct told_move *move = told_moves; move->name != NULL; move++) {
+    printf("%lld histories", (long long)count);
+    for (const struct told_move *move = told_moves; !skips_bookings && move->name != NULL; move++) {
         int64_t presses = told.walk.presses[move - told_moves];
-        printf(" %s %lld", move->name, (long long)presses);
-        CHECK(presses > 0 || count < HISTORIES_A_HUB || skips_bookings);
+        printf(", %s %lld", move->name, (long long)presses);
+        CHECK(presses > 0 || count < HISTORIES_A_HUB);
     }
     printf("\n");
     play_all(&told, &content, first, is_news || !skips_bookings ? count : 0, told_news_play);
