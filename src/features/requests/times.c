@@ -6,11 +6,13 @@
 #include "core/i18n/text.h"
 #include "core/parse/moment.h"
 
+enum { EVENING_S = 18 * HOUR_S };
+
 static const struct {
     int from_h, until_h;
 } hours[COMING_TIMES] = {
     {9, 12}, {14, 17}, /* halves */
-    {8, 9},  {9, 10},  {10, 11}, {11, 12}, {14, 15}, {15, 16}, {16, 17}, {17, 18},
+    {8, 9},  {9, 10},  {10, 11}, {11, 12}, {14, 15}, {15, 16}, {16, 17}, {17, 18}, {18, 20},
 };
 
 struct coming times_coming(day_number day, int n)
@@ -54,7 +56,7 @@ const char *times_read_due(const char *typed, instant now, enum lang lang, struc
         return text_fmt(arena, lang, MSG_FINDING_DAY_RANGE,
                         text_date(arena, lang, instant_of_day(last, 0)));
     }
-    *out = times_coming(day, COMING_TIMES - 1).until;
+    *out = instant_of_day(day, EVENING_S);
     *out = *out > now ? *out : instant_of_day(day, DAY_S - 1);
     return NULL;
 }

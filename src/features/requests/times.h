@@ -8,7 +8,7 @@
 #include "core/content/catalogue/catalogue.h"
 
 /* Whoever was rung up says “Thursday, in the morning”, or an hour. */
-enum { COMING_DAYS = 7, COMING_TIMES = 10 };
+enum { COMING_DAYS = 7, COMING_TIMES = 11 };
 struct coming {
     instant from, until;
 };
