@@ -343,6 +343,8 @@ static void look_at_language(struct walk *walk, const struct draw_list *list)
         /* A kiosk that is out of service gives its phone number in both languages. */
         bool is_bilingual = app_location(app)->screen == SCREEN_ENROLL &&
                             str_starts(said, text_get(LANG_ZH, MSG_PAUSED_TITLE));
+        /* An errand that is sent to a phone has its place in Chinese too, to ask the way. */
+        is_bilingual |= cmd->node.role == ROLE_QR && holds(value, "Go to: ");
         if (!is_own && !is_bilingual && (has_chinese(said) || has_chinese(value))) {
             walk_tell(walk, "Chinese in English", has_chinese(said) ? said : value, cmd->box);
         }

@@ -262,6 +262,12 @@ static struct box view_number_beside(const struct canvas *canvas, struct box *re
     struct qr_panel panel = number_panel(canvas, style->type_scale == SCALE_LARGE);
     panel.most_px = at.h;
     rest->w = at.x - rest->x;
+    /* Below a long banner in a low window, the numbers have no room for their caption. */
+    struct ui quiet = widget_dry(&canvas->ui);
+    if (widget_qr_panel(&quiet, (struct box){at.x, at.y, at.w, 0}, &panel) > at.h + style->gap_px &&
+        !slip_is_missing(canvas->app)) {
+        panel.caption = "";
+    }
     int used = widget_qr_panel(&canvas->ui, (struct box){at.x, at.y, at.w, 0}, &panel);
     return (struct box){at.x, at.y + used + style->gap_px, at.w, at.h - used - style->gap_px};
 }
