@@ -88,12 +88,11 @@ static bool has_just_rebooked(struct application *a, const char *ticket)
 static void follow_events(struct application *a)
 {
     struct arena arena = {0};
-    struct query *row =
-        db_query(a->store->db,
-                 "SELECT DISTINCT e.ticket, t.kind FROM ticket_event e CROSS JOIN ticket t"
-                 " ON t.number = e.ticket WHERE e.turn BETWEEN ?1 AND ?2"
-                 " AND t.kind IN('booking', 'request') ORDER BY e.ticket",
-                 "ii", a->turn, a->turn + 1);
+    struct query *row = db_query(a->store->db,
+                                 "SELECT e.ticket, t.kind FROM ticket_event e CROSS JOIN ticket t"
+                                 " ON t.number = e.ticket WHERE e.turn BETWEEN ?1 AND ?2"
+                                 " AND t.kind IN('booking', 'request') ORDER BY e.turn, e.ticket",
+                                 "ii", a->turn, a->turn + 1);
     while (query_next(row)) {
         const char *ticket = arena_strdup(&arena, query_text(row, 0));
         follow(a, ticket, str_equal(query_text(row, 1), "request"));

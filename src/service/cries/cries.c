@@ -229,12 +229,13 @@ static bool tells_of_danger(struct store *store, int64_t op, const json_t *perso
  * alarm was put off until the morning, so that they are checked again now. */
 static void put_deferred(struct store *store, int64_t op, instant now, struct buf *marks)
 {
-    struct query *row = db_query(store->db,
-                                 "SELECT d.key FROM op later JOIN op o ON o.ticket = later.ticket"
-                                 " JOIN due d ON d.kind = ?2 AND d.key = CAST(o.n AS TEXT)"
-                                 " WHERE later.n = ?1 AND later.ticket <> '' AND o.n < later.n"
-                                 " AND d.at > ?3 ORDER BY o.n",
-                                 "isi", op, DUE_UNCHECKED, now + ARRIVING_S);
+    struct query *row =
+        db_query(store->db,
+                 "SELECT d.key FROM due d WHERE d.kind = ?2 AND d.at > ?3 AND EXISTS"
+                 " (SELECT 1 FROM op o CROSS JOIN op later WHERE o.n = CAST(d.key AS BIGINT)"
+                 " AND later.n = ?1 AND o.ticket = later.ticket AND o.ticket <> ''"
+                 " AND CAST(d.key AS BIGINT) < ?1) ORDER BY length(d.key), d.key",
+                 "isi", op, DUE_UNCHECKED, now + ARRIVING_S);
     while (query_next(row)) {
         buf_puts(marks, query_text(row, 0));
         buf_putc(marks, '\0');

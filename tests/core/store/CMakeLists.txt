@@ -13,18 +13,8 @@ yizhan_test(test_undo SOURCES test_undo.c LINKS op_script)
 add_executable(make_store make_store.c)
 target_link_libraries(make_store PRIVATE flags store_fixture)
 
-set(folders core/content/catalogue core/fleet core/migrations core/pages core/store)
-foreach(part database disk envelopes journal ops records repair vault)
-  list(APPEND folders core/store/${part})
-endforeach()
-foreach(feature booking care emergency help_calls lending matching order_slips posts publishing requests
-    record_search residents residents/import residents/import_runs residents/pages
-    riders roster sensors teams wall)
-  list(APPEND folders features/${feature})
-endforeach()
-list(TRANSFORM folders PREPEND ${PROJECT_SOURCE_DIR}/src/)
 add_test(NAME test_sql COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_sql.py
-  $<TARGET_FILE:make_store> ${folders})
+  $<TARGET_FILE:make_store> ${PROJECT_SOURCE_DIR}/src)
 yizhan_long_tests(test_erasure test_files test_growth test_journal test_ops test_repair test_undo)
 yizhan_long_tests(test_sql test_ended_account test_time test_periods)
 yizhan_long_tests(test_feed)

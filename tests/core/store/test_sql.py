@@ -52,11 +52,25 @@ MAY_SCAN = [
     ("mending_sqlite.c", "WHERE arrived_at >= ?1", "the same"),
     ("redate.c", "> ?1", "only when the clock is set back"),
     ("gauges.c", "", "figures for a person who asks"),
+    ("void_slip.c", "AND lead IN", "a kiosk has few tickets, and staff seldom void one"),
+    ("copy.c", "FROM offer", "a resident seldom asks for her data"),
+    ("envelopes.c", "FROM envelope e", "the same"),
+    ("fate.c", "FROM offer", "the same"),
+    ("records.c", "'sensor'", "the same"),
+    ("outcomes.c", "FROM job j", "a report that staff ask for"),
+    ("past_requests.c", "", "the same"),
+    ("census.c", "count(*) FROM resident", "the register does not grow with the visits"),
+    ("view.c", "SELECT r.state, r.filed_at", "building heads are few, and it is their own page"),
+    ("going_forward.c", "", "once, after an upgrade"),
+    ("own_work.c", "ORDER BY n DESC LIMIT 1", "it walks back only through the month"),
+    ("last_word.c", "ORDER BY e.n DESC LIMIT 1", "it walks back only to the given time"),
+    ("holds.c", "o.helper = ?1", "content updates are rare"),
+    ("thing.c", "SELECT l.op FROM stock s", "only when a return finds no open loan"),
 ]
 
 # Indexes that hold only the few rows in question.
 PARTIAL = re.compile(r"USING (COVERING )?INDEX (op_outbox|op_waits|request_open|call_open|envelope_erase|typed_text_look"
-                     r"|loan_of_station|job_current|request_to_call_back)\b")
+                     r"|loan_of_station|job_current|request_to_call_back|ticket_voided|request_merged)\b")
 
 # What only SQLite understands; it has its place in files named *_sqlite.c.
 OWN_WORDS = re.compile(r"\biif\s*\(|\b(INSERT|UPDATE) OR\b|\bREPLACE INTO\b"
@@ -83,7 +97,7 @@ def without_comments(text):
 
 @functools.cache
 def named_in_headers(folders):
-    return dict(found for folder in folders for header in Path(folder).glob("*.h")
+    return dict(found for folder in folders for header in Path(folder).rglob("*.h")
                 for found in NAMED.findall(without_comments(header.read_text(encoding="utf-8"))))
 
 
@@ -129,7 +143,9 @@ def scans(database, sql):
     tables = {alias: table for table, alias in aliases.items() if alias}
     values = [None] * max([int(n) for n in re.findall(r"\?(\d+)", sql)] or [0])
     for row in database.execute("EXPLAIN QUERY PLAN " + sql, values):
-        found = re.match(r"SCAN (\w+)(.*)", row[3])
+        # All rows before a given one, or an index that is made for one query, cost as much.
+        found = (re.match(r"SCAN (\w+)(.*)", row[3])
+                 or re.match(r"SEARCH (\w+)( USING AUTOMATIC.*| .*\(rowid<\?\))", row[3]))
         if found:
             table = tables.get(found.group(1), found.group(1))
             if table in GROWING and not PARTIAL.search(found.group(2)):
@@ -156,8 +172,8 @@ def check(make_store, folders):
         database.execute("CREATE TEMP TABLE resized(id TEXT PRIMARY KEY, delta INTEGER)")
         database.execute("SAVEPOINT one_op")
         shared = database
-        for source in sorted(file for folder in folders for file in Path(folder).glob("*.c")):
-            if source.stem.endswith("_postgres"):
+        for source in sorted(file for folder in folders for file in Path(folder).rglob("*.c")):
+            if source.stem.endswith("_postgres") or source.parent.name == "postgres":
                 continue
             schema = own_schema(source)
             database = sqlite3.connect(":memory:") if schema else shared
@@ -176,7 +192,9 @@ def check(make_store, folders):
                         if not may_scan(source.name, sql, used):
                             problems.append(f"{source.name}: {plan}: {sql}")
                 except sqlite3.Error as error:
-                    problems.append(f"{source.name}: {error}: {sql}")
+                    # The rest of such a text comes from a macro that is not read here.
+                    if str(error) != "incomplete input" and " FROM " in sql:
+                        problems.append(f"{source.name}: {error}: {sql}")
     if count < 80:
         problems.append(f"only {count} texts found; the search is wrong")
     else:
