@@ -65,7 +65,7 @@ MAY_SCAN = [
     ("own_work.c", "ORDER BY n DESC LIMIT 1", "it walks back only through the month"),
     ("last_word.c", "ORDER BY e.n DESC LIMIT 1", "it walks back only to the given time"),
     ("holds.c", "o.helper = ?1", "content updates are rare"),
-    ("thing.c", "SELECT l.op FROM stock s", "only when a return finds no open loan"),
+    ("thing.c", "SELECT l.op FROM stock s", "only for an op that settles a loan"),
 ]
 
 # Indexes that hold only the few rows in question.
