@@ -232,9 +232,9 @@ static void put_deferred(struct store *store, int64_t op, instant now, struct bu
     struct query *row =
         db_query(store->db,
                  "SELECT d.key FROM due d WHERE d.kind = ?2 AND d.at > ?3 AND EXISTS"
-                 " (SELECT 1 FROM op o CROSS JOIN op later WHERE o.n = CAST(d.key AS BIGINT)"
-                 " AND later.n = ?1 AND o.ticket = later.ticket AND o.ticket <> ''"
-                 " AND CAST(d.key AS BIGINT) < ?1) ORDER BY length(d.key), d.key",
+                 " (SELECT 1 FROM op o CROSS JOIN op later ON later.n = ?1"
+                 " AND later.ticket = o.ticket AND later.n > o.n WHERE o.n = CAST(d.key AS BIGINT)"
+                 " AND o.ticket <> '') ORDER BY length(d.key), d.key",
                  "isi", op, DUE_UNCHECKED, now + ARRIVING_S);
     while (query_next(row)) {
         buf_puts(marks, query_text(row, 0));
