@@ -212,10 +212,11 @@ static bool begins_with_word(const char *name, const char *word)
 static const char *find_other_topic(const struct catalogue *catalogue, const struct page *errand,
                                     struct arena *arena)
 {
-    for (size_t i = 0; i < 2 * catalogue->pages_len; i++) {
-        const struct page *page = &catalogue->pages[i % catalogue->pages_len];
+    size_t n = catalogue->pages_len;
+    for (size_t i = 0; i < 2 * n; i++) {
+        const struct page *page = &catalogue->pages[i < n ? i : i - n];
         bool fits = errands_resolve(page, "s1") == errand;
-        if (i >= catalogue->pages_len) {
+        if (i >= n) {
             fits = errand->card.checked != 0 &&
                    (begins_with_word(errand->name.zh, errands_shorten_name(page->name.zh, arena)) ||
                     begins_with_word(errand->name.zh, page->found_by.zh));

@@ -3,6 +3,7 @@
  * further argument "visits" it plays only these. With "news" it plays only those of told_news.h. */
 #include "system/moves/told.h"
 
+#include <assert.h>
 #include <stdlib.h>
 
 #include <jansson.h>
@@ -124,6 +125,7 @@ static void open_station(struct told *told, const struct content *content)
 
 int32_t told_pick(struct told *told, int32_t least, int32_t most)
 {
+    assert(least <= most);
     told->random = told->random * UINT64_C(6364136223846793005) + UINT64_C(1442695040888963407);
     return least + (int32_t)((told->random >> 33) % (uint64_t)(most - least + 1));
 }

@@ -70,7 +70,7 @@ static struct hashed_ids hash_ids(const struct catalogue *catalogue, enum indexe
     while (ids.mask < ids.of.len) {
         ids.mask = 2 * ids.mask + 1;
     }
-    ids.buckets = arena_array(arena, ids.mask + 1, sizeof *ids.buckets);
+    ids.buckets = arena_array(arena, ids.mask + 1, sizeof(const struct id_entry *));
     size_t room = list == INDEXED_REQUESTS ? 2 * ids.of.len : ids.of.len;
     struct id_entry *entry = arena_array(arena, room, sizeof *entry);
     for (size_t i = ids.of.len; i-- > 0;) {

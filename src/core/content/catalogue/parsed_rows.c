@@ -174,7 +174,7 @@ struct row_set *parsed_rows_make_set(struct parsed_rows *parsed, struct row_set 
         return set;
     }
     struct row_set *old = acquire_offered(parsed);
-    set->objects = arena_array(&set->arena, set->n, sizeof *set->objects);
+    set->objects = arena_array(&set->arena, set->n, sizeof(json_t *));
     set->stations = arena_array(&set->arena, set->n, sizeof *set->stations);
     for (size_t i = 0, k = 0, old_n = old != NULL ? old->n : 0; i < set->n; i++) {
         struct content_row *row = &set->rows[i];

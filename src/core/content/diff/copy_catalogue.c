@@ -18,7 +18,7 @@ enum status copy_load_known(const struct mechanism *const *features, const json_
 {
     size_t n = 0, room = json_object_size(copy);
     struct content_row *rows = arena_array(arena, room, sizeof *rows);
-    json_t **objects = arena_array(arena, room, sizeof *objects), *object = NULL;
+    json_t **objects = arena_array(arena, room, sizeof(json_t *)), *object = NULL;
     const char *name = NULL;
     json_object_foreach((json_t *)copy, name, object)
     {

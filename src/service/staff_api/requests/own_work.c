@@ -79,7 +79,7 @@ static size_t list_worked(const struct request_reader *reader, struct query *row
     }
     size_t n = all.len / sizeof one;
     *out = arena_array(reader->arena, n + 1, sizeof one);
-    if (n > 0) {
+    if (all.data != NULL) {
         memcpy(*out, all.data, all.len);
     }
     buf_fini(&all);
