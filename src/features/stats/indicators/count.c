@@ -165,7 +165,7 @@ static void add_part(const struct count *count, struct sum *sum, const struct co
                             &sum->parts[count->grids.n + 1]};
     for (size_t i = 0; i < 2; i++) {
         parts[i]->n += row->n;
-        parts[i]->noted += (row->traits & COUNTED_NOTED) != 0;
+        parts[i]->noted += (row->traits & COUNTED_NOTED) != 0 ? row->n : 0;
         parts[i]->is_supplemented = parts[i]->is_supplemented || counted_is_by_hand(row);
     }
 }

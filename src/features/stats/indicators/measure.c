@@ -67,6 +67,20 @@ static bool keeps_volunteers(const struct count *count)
                   count->station) != 0;
 }
 
+struct reading *measure_begin_reading(struct count *count, enum measure measure,
+                                      struct months months)
+{
+    struct reading *reading = arena_alloc(count->arena, sizeof *reading);
+    *reading = (struct reading){.count = count,
+                                .measure = measure,
+                                .months = months,
+                                .from = instant_of_day(months.first, 0),
+                                .until = instant_of_day(months.last + 1, 0),
+                                .next = count->readings};
+    count->readings = reading;
+    return reading;
+}
+
 const struct reading *measure_read(struct count *count, enum measure measure, struct months months)
 {
     months = measure_is_stock(measure) ? (struct months){0} : months;
@@ -76,14 +90,7 @@ const struct reading *measure_read(struct count *count, enum measure measure, st
         reading = reading->next;
     }
     if (reading == NULL) {
-        reading = arena_alloc(count->arena, sizeof *reading);
-        *reading = (struct reading){.count = count,
-                                    .measure = measure,
-                                    .months = months,
-                                    .from = instant_of_day(months.first, 0),
-                                    .until = instant_of_day(months.last + 1, 0),
-                                    .next = count->readings};
-        count->readings = reading;
+        reading = measure_begin_reading(count, measure, months);
         reading->is_unknown = measure_row(measure)->is_of_people
                                   ? !count_has_register(count->store, count->station)
                                   : measure == MEASURE_VOLUNTEER_HOURS && !keeps_volunteers(count);

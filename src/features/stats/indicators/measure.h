@@ -46,6 +46,9 @@ const struct measure_row *measure_row(enum measure measure);
 
 /* Read once for each count; a stock is of now, whatever the months. */
 const struct reading *measure_read(struct count *count, enum measure measure, struct months months);
+/* Adds an empty reading, which measure_read returns from then on. */
+struct reading *measure_begin_reading(struct count *count, enum measure measure,
+                                      struct months months);
 /* Texts that are NULL become "", and a grid that is not the station's; the others must last. */
 void reading_add(struct reading *reading, struct counted row);
 

@@ -8,6 +8,7 @@
 #include "core/store/internal.h"
 #include "core/store/measure_sql.h"
 #include "core/store/records/counted_changes.h"
+#include "features/stats/indicators/row_totals.h"
 
 /* In January the page offers last year, and compares it with the year before. */
 enum { REFRESHED_MONTHS = 2 * A_YEAR + 1 };
@@ -24,6 +25,7 @@ struct kept_month {
     struct basis basis;
     struct key_sums *sums;
     size_t regions;
+    struct buf totals; /* features/stats/indicators/row_totals.h */
     struct kept_month *next;
 };
 
@@ -56,6 +58,7 @@ void key_cache_destroy(struct key_cache *cache)
             struct kept_month *month = station->months;
             station->months = month->next;
             free(month->sums);
+            buf_fini(&month->totals);
             free(month);
         }
         free(station->id);
@@ -102,8 +105,9 @@ static bool has_time_mattered(const struct key_station *station, struct months m
                   "sii", station->id, then < now ? then : now, then < now ? now : then) != 0;
 }
 
+/* Writes the month's sums, and appends its row totals unless `totals` is NULL. */
 static void read_month(struct key_cache *cache, const struct key_station *station,
-                       struct months month, struct key_sums *out)
+                       struct months month, struct key_sums *out, struct buf *totals)
 {
     size_t regions = key_station_count_regions(station), size = regions * sizeof *out;
     int64_t failures = store_failures(station->store);
@@ -115,22 +119,31 @@ static void read_month(struct key_cache *cache, const struct key_station *statio
     struct basis then = kept->basis;
     bool is_same = kept->sums != NULL && kept->regions == regions && then.terms == basis.terms &&
                    then.stamp == basis.stamp;
+    struct buf own = {0};
     if (is_same) {
         memcpy(out, kept->sums, size);
+        buf_append(&own, kept->totals.data, totals != NULL ? kept->totals.len : 0);
     }
     pthread_mutex_unlock(&cache->mutex);
-    if (is_same && !has_time_mattered(station, month, then.at)) {
-        return;
+    bool is_stale = !is_same || has_time_mattered(station, month, then.at);
+    if (is_stale) {
+        buf_clear(&own);
+        key_station_count(station, month, out, &own);
     }
-    key_station_count(station, month, out);
-    if (store_failures(station->store) == failures && !arena_budget_is_spent()) {
+    if (is_stale && store_failures(station->store) == failures && !arena_budget_is_spent()) {
         pthread_mutex_lock(&cache->mutex);
         free(kept->sums);
         kept->sums = memcpy(xalloc(size), out, size);
         kept->regions = regions;
         kept->basis = basis;
+        buf_clear(&kept->totals);
+        buf_append(&kept->totals, own.data, own.len);
         pthread_mutex_unlock(&cache->mutex);
     }
+    if (totals != NULL) {
+        buf_append(totals, own.data, own.len);
+    }
+    buf_fini(&own);
 }
 
 /* An imported amount of a whole quarter or year counts there, but in none of its months. */
@@ -151,19 +164,35 @@ struct key_sums *key_cache_read(struct key_cache *cache, const struct key_statio
     size_t regions = key_station_count_regions(station);
     struct key_sums *total = arena_array(arena, regions, sizeof *total);
     if (months_is_week(months) || !is_sum_of_months(station, months)) {
-        key_station_count(station, months, total);
+        key_station_count(station, months, total, NULL);
         return total;
     }
     struct key_sums *one = arena_array(arena, regions, sizeof *one);
     for (struct months month = months_around(months.first, A_MONTH);
          month.last <= months.last && month.first <= day_of_instant(station->now);
          month = months_move(month, 1)) {
-        read_month(cache, station, month, one);
+        read_month(cache, station, month, one, NULL);
         for (size_t i = 0; i < regions; i++) {
             key_sums_add(&total[i], &one[i]);
         }
     }
     return total;
+}
+
+void key_cache_prepare_count(struct key_cache *cache, const struct key_station *station,
+                             struct months months, struct count *count, struct arena *arena)
+{
+    if (months_is_week(months)) {
+        return;
+    }
+    struct buf totals = {0};
+    struct key_sums *sums = arena_array(arena, key_station_count_regions(station), sizeof *sums);
+    for (struct months month = months_around(months.first, A_MONTH); month.last <= months.last;
+         month = months_move(month, 1)) {
+        read_month(cache, station, month, sums, &totals);
+    }
+    row_totals_use(count, months, &totals);
+    buf_fini(&totals);
 }
 
 /* False: the catalogue has no station at that index. */

@@ -18,6 +18,11 @@ void key_cache_destroy(struct key_cache *cache);
 struct key_sums *key_cache_read(struct key_cache *cache, const struct key_station *station,
                                 struct months months, struct arena *arena);
 
+/* Gives a count of the same station the kept row totals of these months, so that any figure of
+ * requests or events there is counted from memory. It does nothing for a week. */
+void key_cache_prepare_count(struct key_cache *cache, const struct key_station *station,
+                             struct months months, struct count *count, struct arena *arena);
+
 /* Counts the changed months of the last two years at all stations, so that no page has to. It does
  * nothing unless an op has arrived or a day has begun since the last time. Only one thread may run
  * it at a time, and the store must not be held. */

@@ -2,6 +2,7 @@
 
 #include "base/hash.h"
 #include "core/store/internal.h"
+#include "features/stats/indicators/row_totals.h"
 
 /* No figure of the content can have this id, so no manual entry belongs to it. */
 #define BUILT_IN "_key"
@@ -162,7 +163,7 @@ static struct amount count_collections(const struct key_station *station, struct
 
 /* The rows are freed after each period, because a street's year has several hundred thousand. */
 void key_station_count(const struct key_station *station, struct months months,
-                       struct key_sums *out)
+                       struct key_sums *out, struct buf *totals)
 {
     struct arena arena = {0};
     struct count *count = count_begin(station->store, NULL, station->id, station->now, &arena);
@@ -181,6 +182,9 @@ void key_station_count(const struct key_station *station, struct months months,
         for (size_t part = 0; part < KEY_SERVICE_PARTS; part++) {
             key_amount_add(&out[i].of[KEY_SERVICES], out[i].of[key_service_parts[part]]);
         }
+    }
+    if (totals != NULL) {
+        row_totals_append(count, months, totals);
     }
     arena_wipe(&arena);
     arena_fini(&arena);

@@ -59,9 +59,10 @@ struct key_station key_station_begin(struct store *store, const char *id, instan
  * lie in no grid, in this order. */
 size_t key_station_count_regions(const struct key_station *station);
 struct region key_station_region(const struct key_station *station, size_t index);
-/* Counts the sums of every region anew. features/stats/key_figures/cache.h avoids that. */
+/* Counts the sums of every region anew. features/stats/key_figures/cache.h avoids that. For one
+ * month, `totals` may be a buffer for its row totals (indicators/row_totals.h); else it is NULL. */
 void key_station_count(const struct key_station *station, struct months months,
-                       struct key_sums *out);
+                       struct key_sums *out, struct buf *totals);
 
 void key_amount_add(struct amount *sum, struct amount more);
 void key_sums_add(struct key_sums *total, const struct key_sums *more);

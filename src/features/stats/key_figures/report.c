@@ -263,11 +263,20 @@ static struct group make_room(struct making *making, const struct key_summary *s
         .rows = arena_array(making->arena, summary->rows_len + 1, sizeof(const struct key_row *))};
 }
 
-static void put_own_form(struct making *making, const struct report *report)
+/* The columns of other periods show only amounts, so they can be counted from the kept totals. */
+static void put_own_form(struct making *making, const struct key_summary *summary,
+                         const struct report *report)
 {
     const struct paper_order *order = making->order;
     struct arena read = {0};
     making->count = count_begin(order->store, order->keys, order->station, order->now, &read);
+    for (size_t i = 0; i < report->columns_len; i++) {
+        struct months months = form_find_months(order->months, report->columns[i].span);
+        if (!months_equal(months, order->months)) {
+            key_cache_prepare_count(summary->cache, &summary->rows[0].key, months, making->count,
+                                    &read);
+        }
+    }
     form_add(making, report);
     making->count = NULL;
     arena_wipe(&read);
@@ -283,7 +292,7 @@ size_t key_report_add(struct making *making, const struct key_summary *summary)
                                    ? making_copy(making, summary->rows[0].station->name)
                                    : MT(making, MSG_TREND_STREET);
     if (station[0] != '\0' && key_report_find(making->catalogue, station) != NULL) {
-        put_own_form(making, key_report_find(making->catalogue, station));
+        put_own_form(making, summary, key_report_find(making->catalogue, station));
         return 1;
     }
     for (size_t first = 0; first < summary->rows_len; first++) {

@@ -32,6 +32,7 @@ const struct key_summary *key_summary_make(struct key_cache *cache, const struct
 {
     const struct catalogue *catalogue = store_catalogue(order->store);
     struct key_summary *summary = arena_alloc(arena, sizeof *summary);
+    summary->cache = cache;
     day_number today = day_of_instant(order->now);
     struct months last =
         months_around(order->months.last < today ? order->months.last : today, A_MONTH);

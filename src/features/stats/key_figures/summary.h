@@ -15,6 +15,7 @@ struct key_row {
 };
 
 struct key_summary {
+    struct key_cache *cache;
     struct key_row *rows; /* one for each station that was asked for */
     size_t rows_len;
     struct key_sums sums, before; /* of these stations together */

@@ -135,7 +135,7 @@ static struct paper_table *begin_table(struct making *making, struct scopes scop
 
 /* ---- forms ---- */
 
-static struct months months_of_span(struct months months, enum report_span span)
+struct months form_find_months(struct months months, enum report_span span)
 {
     return span == SPAN_BEFORE        ? months_before(months)
            : span == SPAN_YEAR_SO_FAR ? months_of_year_so_far(months)
@@ -151,7 +151,7 @@ static struct scopes scopes_of(struct making *making, const struct report *repor
     for (size_t i = 0; i < report->columns_len; i++) {
         const struct report_column *column = &report->columns[i];
         struct scope scope = {making_copy(making, column->name),
-                              months_of_span(making->order->months, column->span),
+                              form_find_months(making->order->months, column->span),
                               making_grid(making, column->grid), 0};
         if (months_is_week(making->order->months) && column->span == SPAN_YEAR_BEFORE) {
             continue; /* No week of last year is the same week. */

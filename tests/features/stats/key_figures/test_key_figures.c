@@ -42,6 +42,31 @@ static void compare(const struct key_station *station, struct months months,
     }
 }
 
+/* Every figure of the content, also a filtered one, is the same when counted from row totals. */
+static void compare_totals(struct key_cache *cache, const struct key_station *station,
+                           struct months months, struct arena *arena)
+{
+    const struct catalogue *catalogue = store_catalogue(station->store);
+    struct count *count = count_begin(station->store, NULL, station->id, station->now, arena);
+    key_cache_prepare_count(cache, station, months, count, arena);
+    for (size_t k = 0; k < catalogue_len(catalogue, CONTENT_FIGURE); k++) {
+        const struct figure *figure = &catalogue_figures(catalogue)[k];
+        if (!catalogue_is_for(figure->station, station->id) || measure_is_stock(figure->measure)) {
+            continue;
+        }
+        for (size_t i = 0; i < key_station_count_regions(station); i++) {
+            struct region region = key_station_region(station, i);
+            struct amount kept = count_amount(count, figure, months, region);
+            struct amount counted = count_amount(station->count, figure, months, region);
+            if (kept.n != counted.n || kept.is_known != counted.is_known ||
+                kept.is_supplemented != counted.is_supplemented || kept.noted != counted.noted) {
+                check_fail("%s of %s in region %zu: %lld from totals, counted %lld", figure->id,
+                           months_word(months, arena), i, (long long)kept.n, (long long)counted.n);
+            }
+        }
+    }
+}
+
 static void compare_all(struct life *life, struct key_cache *cache, int64_t *seen)
 {
     static const char *const periods[] = {"2026-09", "2026-10", "2026-11", "2026-12",
@@ -53,6 +78,7 @@ static void compare_all(struct life *life, struct key_cache *cache, int64_t *see
         struct months months;
         CHECK(months_parse(periods[i], &months));
         compare(&station, months, key_cache_read(cache, &station, months, &arena), seen, &arena);
+        compare_totals(cache, &station, months, &arena);
     }
     arena_fini(&arena);
 }
