@@ -99,6 +99,8 @@ class DeskDay(test_programmes.StationTest):
         for path in "content/series", "content":
             self.assertRegex(text(self.open(path)),
                              r"1月22日（已改到 1月25日 周一 0?9:30–\d+:\d+）(?! · \d)")
+        expect(self.open("content/series/edit/" + self.find_single_event()),
+               "1月22日 周五（已改到 1月25日 周一")
 
     def a_resident_leads_to_a_first_visit(self):
         page = submit(self.client, self.open(f"ledger/people/new/{self.own.id}-estate-1/3"),

@@ -1,6 +1,7 @@
 /* Spells out the next dates of the rhythm that is being typed. */
 #include "base/str.h"
 #include "core/content/catalogue/catalogue_read.h"
+#include "core/content/catalogue/session_plan.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/content/diff/copy.h"
 #include "core/content/load/check.h"
@@ -35,13 +36,44 @@ static bool read_rhythm(const struct sheet *sheet, struct recurrence *out, int32
     return is_whole && !reader.has_failed;
 }
 
-static const char *say_days(const struct sheet *sheet, const day_number *days, size_t n)
+const char *sheet_say_session(const struct html *html, const json_t *object, day_number day,
+                              const char *date, size_t *moved)
+{
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    const struct series *series = catalogue_find_bookable(catalogue, json_word(object, "id"));
+    struct session_plan plan;
+    char id[CONTENT_ID_SIZE];
+    if (series == NULL || !json_is_object(json_object_get(object, "repeat"))) {
+        return date;
+    }
+    session_id_make(series->id, day, -1, id);
+    if (!catalogue_find_session(catalogue, id, &plan)) {
+        return date;
+    }
+    if (plan.is_withdrawn || plan.was_at == 0) {
+        return plan.is_withdrawn ? html_say(html, MSG_EDITOR_DATE_OFF, date) : date;
+    }
+    ++*moved;
+    return html_say(html, MSG_EDITOR_DATE_MOVED, date,
+                    arena_printf(html->arena, "%s %s",
+                                 text_day_near(html->arena, html->lang, plan.starts_at, html->now),
+                                 text_span(html->arena, plan.starts_at, plan.ends_at)));
+}
+
+static const char *say_day(const struct sheet *sheet, day_number day)
+{
+    bool is_this_year = date_of_day(day).year == date_of_day(sheet->today).year;
+    return (is_this_year ? text_day : text_date_year)(sheet->arena, sheet->lang,
+                                                      instant_of_day(day, 0));
+}
+
+static const char *say_days(const struct sheet *sheet, const struct html *html,
+                            const day_number *days, size_t n)
 {
     const char *words[DATES_SHOWN];
+    size_t moved = 0;
     for (size_t i = 0; i < n; i++) {
-        bool is_this_year = date_of_day(days[i]).year == date_of_day(sheet->today).year;
-        words[i] = (is_this_year ? text_day : text_date_year)(sheet->arena, sheet->lang,
-                                                              instant_of_day(days[i], 0));
+        words[i] = sheet_say_session(html, sheet->seen, days[i], say_day(sheet, days[i]), &moved);
     }
     return text_join(sheet->arena, sheet->lang, words, n);
 }
@@ -59,7 +91,7 @@ static void put_days(const struct sheet *sheet, struct html *html, struct recurr
         return;
     }
     html_write(html, "%s <b>%s</b>", html_say(html, MSG_EDITOR_NEXT_DATES),
-               say_days(sheet, days, n));
+               say_days(sheet, html, days, n));
     struct recurrence always = rhythm;
     size_t skipped_n = 0;
     always.skips_holidays = false;
@@ -71,7 +103,7 @@ static void put_days(const struct sheet *sheet, struct html *html, struct recurr
     }
     if (skipped_n > 0) {
         html_write(html, " <small>%s</small>",
-                   html_say(html, MSG_EDITOR_SKIPPED, say_days(sheet, skipped, skipped_n)));
+                   html_say(html, MSG_EDITOR_SKIPPED, say_days(sheet, html, skipped, skipped_n)));
     }
 }
 
@@ -87,7 +119,7 @@ static void put_planned(const struct sheet *sheet, struct html *html)
         if (period->from > html->now && str_equal(period->subject, json_word(sheet->seen, "id"))) {
             day_number day = day_of_instant(period->from);
             html_write(html, "<br><b>%s</b>",
-                       html_say(html, MSG_TIMETABLE_PLANNED, say_days(sheet, &day, 1)));
+                       html_say(html, MSG_TIMETABLE_PLANNED, say_day(sheet, day)));
             return;
         }
     }

@@ -4,7 +4,6 @@
 #include "base/str.h"
 #include "core/content/catalogue/event_faults.h"
 #include "core/content/catalogue/promise_words.h"
-#include "core/content/catalogue/session_plan.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/editable.h"
 #include "core/content/diff/shared.h"
@@ -12,6 +11,7 @@
 #include "features/studio/object_batch.h"
 #include "hub/web/editor/editor.h"
 #include "hub/web/editor/place.h"
+#include "hub/web/editor/sheet.h"
 #include "hub/web/frame.h"
 #include "hub/web/page_studio.h"
 
@@ -219,33 +219,6 @@ static const char *say_rhythm(const struct html *html, const json_t *repeat)
     return word != NULL ? word : "";
 }
 
-/* A date of an event, and what has become of its session if that was moved or called off. A moved
- * session has hours of its own, and adds one to `*moved`. */
-static const char *say_date(const struct html *html, const json_t *object, day_number day,
-                            size_t *moved)
-{
-    const char *date = text_date_year(html->arena, html->lang, instant_of_day(day, 0));
-    const struct catalogue *catalogue = store_catalogue(html->store);
-    const struct series *series = catalogue_find_bookable(catalogue, json_word(object, "id"));
-    struct session_plan plan;
-    char id[CONTENT_ID_SIZE];
-    if (series == NULL || !json_is_object(json_object_get(object, "repeat"))) {
-        return date;
-    }
-    session_id_make(series->id, day, -1, id);
-    if (!catalogue_find_session(catalogue, id, &plan)) {
-        return date;
-    }
-    if (plan.is_withdrawn || plan.was_at == 0) {
-        return plan.is_withdrawn ? html_say(html, MSG_EDITOR_DATE_OFF, date) : date;
-    }
-    ++*moved;
-    return html_say(html, MSG_EDITOR_DATE_MOVED, date,
-                    arena_printf(html->arena, "%s %s",
-                                 text_day_near(html->arena, html->lang, plan.starts_at, html->now),
-                                 text_span(html->arena, plan.starts_at, plan.ends_at)));
-}
-
 /* Says enough to tell two objects of the same name apart, such as two duties. */
 const char *editor_summarise(const struct html *html, const json_t *object)
 {
@@ -260,7 +233,10 @@ const char *editor_summarise(const struct html *html, const json_t *object)
     }
     const json_t *dates = json_object_get(repeat != NULL ? repeat : object, "dates");
     for (size_t i = 0; i < json_array_size(dates) && n < SUMMARY_MOST; i++) {
-        days[n++] = say_date(html, object, json_day(json_array_get(dates, i)), &moved);
+        day_number day = json_day(json_array_get(dates, i));
+        days[n++] = sheet_say_session(
+            html, object, day, text_date_year(html->arena, html->lang, instant_of_day(day, 0)),
+            &moved);
     }
     const char *starts = moved > 0 && moved == n ? "" : json_word(object, "starts");
     const char *parts[] = {

@@ -233,5 +233,9 @@ void sheet_put_homes(struct sheet *sheet, struct html *html, unsigned has);
 /* ---- dates.c ---- */
 /* Writes the next dates of the object's rhythm. */
 void sheet_put_dates(const struct sheet *sheet, struct html *html);
+/* Returns `date`, with a remark if the event's session of that day was moved or called off. Adds
+ * one to `*moved` for a moved session, whose remark has its own hours. */
+const char *sheet_say_session(const struct html *html, const struct json_t *object, day_number day,
+                              const char *date, size_t *moved);
 
 #endif
