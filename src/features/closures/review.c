@@ -335,6 +335,10 @@ static void ask_words(struct ledger_call *call, const struct station *station,
         ledger_field_error(call, "ring", LT(call, MSG_CLOSURE_BAD_PHONE));
     } else if (phone_dial(night, known) && str_equal(typed, known)) {
         draft->phone = "";
+    } else if (typed[0] == '0' && typed[1] != '0') {
+        /* The field has dropped the dash behind the area code, which has three or four digits. */
+        int area = typed[1] <= '2' ? 3 : 4;
+        draft->phone = arena_printf(call->arena, "%.*s-%s", area, typed, typed + area);
     }
     draft->open = ask_optional(
         call, (struct ledger_field){LEDGER_FIELD_TEXT, "open", LT(call, MSG_KEY_NOTICE_OPEN),

@@ -218,6 +218,10 @@ class Details(OwnTest):
         self.close("1月13日", ring="13812345620", open="骑手驿站")
         self.close("1月15日", ring="13900001111")
         self.assertNotIn("phone", self.find("notice", "1月15日"))
+        for day, typed, shown in (("3月2日", "0571-5550 0100", "0571-55500100"),
+                                  ("3月9日", "01055500100", "010-55500100")):
+            self.close(day, ring=typed)
+            self.assertEqual(self.find("notice", day)["phone"], shown)
         self.pass_days(1)
         kiosk = self.own.start_kiosk()
         home = kiosk.wait(lambda tree: "不开门" in tree.text(), "the closure").text()
