@@ -8,6 +8,7 @@
 #include "core/domain/booking_sql.h"
 #include "core/domain/terms.h"
 #include "core/domain/turn.h"
+#include "features/booking/by_phone.h"
 #include "features/booking/new_turns.h"
 #include "features/booking/places.h"
 
@@ -26,9 +27,17 @@ static struct promise read_promise(struct query *query, struct arena *arena)
                               .slots = 1 + (int32_t)query_int(query, 8),
                               .capacity = (int32_t)query_int(query, 9),
                               .hub_left = (int32_t)query_int(query, 10),
-                              .is_off = query_int(query, 11) != 0};
+                              .is_off = query_int(query, 11) != 0,
+                              .is_by_phone = query_int(query, 13) != 0};
     promise.state = (enum booking_state)booking_state_parse(query_text(query, 12));
     return promise;
+}
+
+static int32_t find_phone_share(const struct series *series)
+{
+    struct booking_facts facts = {0};
+    booking_facts_of_phone(&series->bookable, 0, &facts);
+    return facts.phone_share;
 }
 
 static void read_series(struct store *store, struct promise *all, size_t n, struct arena *arena)
@@ -38,11 +47,13 @@ static void read_series(struct store *store, struct promise *all, size_t n, stru
         if (i > 0 && str_equal(all[i].session, all[i - 1].session)) {
             all[i].cost = all[i - 1].cost;
             all[i].has_turns = all[i - 1].has_turns;
+            all[i].phone_share = all[i - 1].phone_share;
             continue;
         }
         const struct series *series =
             catalogue != NULL ? timetable_series_of(catalogue, NULL, all[i].session) : NULL;
         all[i].has_turns = series != NULL && series->bookable.turn_s > 0;
+        all[i].phone_share = series != NULL ? find_phone_share(series) : 0;
         all[i].cost =
             series != NULL ? arena_strdup(arena, text_in(series->facts.cost, LANG_ZH)) : "";
     }
@@ -80,8 +91,10 @@ struct promises promise_read(struct store *store, instant now, struct arena *are
         " coalesce(s.capacity, 0), coalesce(h.granted - h.returned - h.drawn, 0),"
         " CASE WHEN " BOOKING_IS_OFF " THEN 1 ELSE 0 END,"
         " CASE WHEN b.state <> 'cancelled' THEN b.state WHEN " BOOKING_HAS_WAITED
-        "  THEN 'waiting' ELSE 'booked' END"
+        "  THEN 'waiting' ELSE 'booked' END,"
+        " CASE WHEN s.waiting_parties > 0 AND " BY_PHONE_SQL " THEN 1 ELSE 0 END"
         " FROM booking b LEFT JOIN session s ON s.id = b.session"
+        " LEFT JOIN op o ON s.waiting_parties > 0 AND o.n = b.op"
         " LEFT JOIN session_place p ON p.session = b.session"
         " LEFT JOIN pool h ON h.session = b.session AND h.owner = 'hub'"
         " WHERE b.ends_at > ?1 AND (" BOOKING_IS_CURRENT "  OR " BOOKING_WAS_CALLED_OFF
@@ -145,6 +158,7 @@ static struct promise_fate decide_one(const struct promise *promise,
             .ends_at = plan->ends_at,
             .slots = 1,
             .capacity = plan->series->bookable.capacity,
+            .phone_share = find_phone_share(plan->series),
             .has_turns = plan->series->bookable.turn_s > 0 && (!has_come || promise->has_turns),
             .loses_turn = promise->turn_s >= plan->ends_at - plan->starts_at,
             .is_repriced = !promise->is_off &&
@@ -201,12 +215,27 @@ static void mark_given_away(const struct promises *promises, struct promise_fate
     }
 }
 
-/* The hub promotes these parties by an op of its own, as soon as it has followed the content. It
- * looks at an activity's waiting list only if the session's capacity or hours have changed. */
+/* Returns the places that parties from phones will hold in the session. */
+static int32_t count_phone_seats(const struct promises *promises, const struct promise_fate *fates,
+                                 const char *session)
+{
+    int32_t seats = 0;
+    for (size_t i = 0; i < promises->n; i++) {
+        const struct promise *one = &promises->all[i];
+        if (one->is_by_phone && one->state != BOOKING_WAITING && !fates[i].is_off &&
+            str_equal(one->session, session)) {
+            seats += one->seats;
+        }
+    }
+    return seats;
+}
+
+/* The hub promotes these parties by an op of its own, as soon as it has followed the content. An
+ * activity's waiting list moves only if the session's places or hours have changed. */
 static void mark_promoted(const struct promises *promises, struct promise_fate *fates, instant now)
 {
     const char *session = "";
-    int32_t left = 0;
+    struct booking_facts room = {0};
     for (size_t i = 0; i < promises->n; i++) {
         const struct promise *promise = &promises->all[i];
         if (promise->state != BOOKING_WAITING || promise->is_off || fates[i].is_off) {
@@ -215,16 +244,20 @@ static void mark_promoted(const struct promises *promises, struct promise_fate *
         if (!str_equal(session, promise->session)) {
             int32_t capacity = promise->starts_at > now ? fates[i].capacity : promise->capacity;
             session = promise->session;
-            bool has_changed = capacity != promise->capacity ||
-                               fates[i].starts_at != promise->starts_at ||
-                               fates[i].ends_at != promise->ends_at;
-            left = is_of_room(promise) ? capacity - count_taken(promises, fates, i, promises->n)
-                   : has_changed       ? promise->hub_left + capacity - promise->capacity
-                                       : 0;
+            bool has_changed =
+                capacity != promise->capacity || fates[i].starts_at != promise->starts_at ||
+                fates[i].ends_at != promise->ends_at ||
+                (promise->starts_at > now && fates[i].phone_share != promise->phone_share);
+            room.pool_left = is_of_room(promise)
+                                 ? capacity - count_taken(promises, fates, i, promises->n)
+                             : has_changed ? promise->hub_left + capacity - promise->capacity
+                                           : 0;
+            room.phone_left = fates[i].phone_share - count_phone_seats(promises, fates, session);
         }
-        fates[i].is_promoted =
-            booking_fit(&(struct booking_facts){.pool_left = left}, promise->seats);
-        left -= fates[i].is_promoted ? promise->seats : 0;
+        room.is_by_phone = promise->is_by_phone;
+        fates[i].is_promoted = booking_fit(&room, promise->seats);
+        room.pool_left -= fates[i].is_promoted ? promise->seats : 0;
+        room.phone_left -= fates[i].is_promoted && promise->is_by_phone ? promise->seats : 0;
     }
 }
 

@@ -15,7 +15,9 @@ struct promise {
     bool has_turns;             /* of the session */
     int32_t slots;              /* of a room; 1 for an activity */
     bool is_off;                /* The holder's ticket says that the session is called off. */
+    bool is_by_phone;           /* It is read only where somebody waits for the session. */
     int32_t capacity, hub_left; /* of the session */
+    int32_t phone_share;        /* the session's places that phones may book */
 };
 
 struct promises {
@@ -33,7 +35,7 @@ struct promise_fate {
     bool is_given_away; /* It stays off, because another party has the room by now. */
     instant starts_at, ends_at;
     int32_t slots;
-    int32_t capacity;
+    int32_t capacity, phone_share;
     int32_t turn_s;
     bool has_turns, loses_turn;
     bool is_relocated;

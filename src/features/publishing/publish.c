@@ -263,6 +263,10 @@ static void follow_capacities(struct application *a)
                    now - query_int(query, 2));
             session_promote_later(a, query_text(query, 0));
             feed_mark(a->store, "session", query_text(query, 0));
+        } else if (is_hub(a->store) &&
+                   line_can_move(a->store, query_text(query, 0), a->judged_at)) {
+            /* Fewer places may now be kept for the kiosk, so a party from a phone can move up. */
+            session_promote_later(a, query_text(query, 0));
         }
     }
     query_end(query);

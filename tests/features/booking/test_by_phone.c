@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "lib/db/db.h"
 #include "service/intent/outside.h"
 #include "service/staff_api/agenda.h"
 #include "support/check.h"
@@ -91,6 +92,35 @@ static void test_phones_leave_the_reserved_places(void)
     world_stop(&world);
 }
 
+static void test_fewer_reserved_places_let_a_phone_move_up(void)
+{
+    struct world world;
+    struct buf body = {0};
+    struct verdict verdict;
+    struct apply_context context = {.arrived_at = TEST_NOW, .by_staff = true};
+    char first[TICKET_SIZE], waits[TICKET_SIZE];
+    world_start_with(&world, 1, content);
+    CHECK_INT(by_phone(&world, hair, 3, first).code, VERDICT_ACCEPTED);
+    CHECK_INT(by_phone(&world, hair, 1, waits).code, VERDICT_WAITING);
+    struct query *query = db_query(
+        store_db(world.hub.store),
+        "SELECT '[\"' || kind || '\",\"' || id || '\",'"
+        " || replace(body, '\"kiosk_places\":2', '\"kiosk_places\":1') || ']' FROM content",
+        "");
+    while (query_next(query)) {
+        buf_puts(&body, body.len == 0 ? "{\"revision\":3,\"objects\":[" : ",");
+        buf_puts(&body, query_text(query, 0));
+    }
+    buf_puts(&body, "]}");
+    CHECK_INT(store_submit(world.hub.store, OP_PUBLISH, body.data, NULL, &context, NULL, &verdict),
+              OK);
+    CHECK_INT(verdict.code, VERDICT_ACCEPTED);
+    world_settle(&world);
+    CHECK_STR(world_state(world.hub.store, waits), "booked");
+    buf_fini(&body);
+    world_stop(&world);
+}
+
 static void test_the_kiosk_may_take_all_and_phones_wait_for_their_share(void)
 {
     struct world world;
@@ -166,6 +196,7 @@ int main(void)
 {
     test_reports_name_the_station();
     test_phones_leave_the_reserved_places();
+    test_fewer_reserved_places_let_a_phone_move_up();
     test_the_kiosk_may_take_all_and_phones_wait_for_their_share();
     test_the_last_place_is_given_once();
     test_content_must_offer_it();
