@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/content/diff/editable.h"
 #include "core/content/diff/release.h"
+#include "core/domain/session.h"
 #include "features/publishing/guard.h"
 #include "features/publishing/kept_follow.h"
 #include "features/publishing/leftover.h"
@@ -45,8 +46,16 @@ static size_t find_removal(const struct publication_row *row, const struct publi
                : SIZE_MAX;
 }
 
-/* Returns a copy that also has the retired programmes which the row edits. It does not have one
- * that the row creates anew. The caller owns a reference, and must not change the copy. */
+/* Whether the edit adds or removes a session's move, which cannot exist without its programme. */
+static bool is_move(const struct edit *edit, struct session_ref *session)
+{
+    return thing_kind(&edit->thing) == CONTENT_CHANGE && edit_is_whole(edit) &&
+           session_id_parse(json_word(edit->was != NULL ? edit->was : edit->now, "session"),
+                            session);
+}
+
+/* Returns a copy that also has the retired programmes which the row edits or moves. It does not
+ * have one that the row creates anew. The caller owns a reference, and must not change the copy. */
 static json_t *add_retired(struct turning turning, const struct publication_row *row,
                            struct publication_rows others, const json_t *before)
 {
@@ -54,9 +63,13 @@ static json_t *add_retired(struct turning turning, const struct publication_row 
         turn_begin_reads_settled(row) ? json_copy((json_t *)before) : json_incref((json_t *)before);
     for (size_t i = 0; turning.has_dates && i < json_array_size(row->edits); i++) {
         struct edit edit = edit_at(row->edits, i);
-        struct thing object = {edit.thing.kind, edit.thing.id, "", ""};
-        bool is_wanted = is_programme(&edit) && !(edit_is_whole(&edit) && edit.now != NULL) &&
-                         copy_object(copy, object.kind, object.id) == NULL;
+        struct session_ref session;
+        bool moves = is_move(&edit, &session);
+        struct thing object = {moves ? "series" : edit.thing.kind,
+                               moves ? session.bookable : edit.thing.id, "", ""};
+        bool is_wanted =
+            (moves || (is_programme(&edit) && !(edit_is_whole(&edit) && edit.now != NULL))) &&
+            copy_object(copy, object.kind, object.id) == NULL;
         for (size_t r = 0; is_wanted && r < others.n; r++) {
             size_t at = find_removal(row, &others.all[r], &object);
             if (at != SIZE_MAX) {
@@ -155,13 +168,14 @@ static json_t *merge_start(struct turning turning, struct publication_row *row,
     return after;
 }
 
-/* add_retired reads them for a programme, and kept_follow for a programme's record. */
+/* add_retired reads them for a programme or a move, and kept_follow for a programme's record. */
 bool turn_begin_reads_settled(const struct publication_row *row)
 {
     bool does = false;
     for (size_t i = 0; i < json_array_size(row->edits); i++) {
         struct edit edit = edit_at(row->edits, i);
-        does = does || is_programme(&edit) || thing_kind(&edit.thing) == CONTENT_ORIGIN;
+        enum content_kind kind = thing_kind(&edit.thing);
+        does = does || is_programme(&edit) || kind == CONTENT_CHANGE || kind == CONTENT_ORIGIN;
     }
     return does;
 }
