@@ -252,8 +252,12 @@ static void note_look(struct app *app, struct effects *effects)
 static void ask_hub(struct app *app, struct effects *effects)
 {
     struct lookup *lookup = &app->visit.lookup;
+    bool is_unattended = lookup->is_unattended;
+    lookup->is_unattended = false;
     if (app->link.state != LINK_ONLINE) {
-        note_look(app, effects);
+        if (!is_unattended) {
+            note_look(app, effects);
+        }
         return;
     }
     struct buf question = {0};
@@ -261,6 +265,7 @@ static void ask_hub(struct app *app, struct effects *effects)
     buf_printf(&question, "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\",\"staff\":\"%s\"",
                lookup->ticket.number, lookup->ticket.token, lookup_staff(app));
     bare_number_put_claim(&claim, &question);
+    buf_puts(&question, is_unattended ? ",\"unattended\":1" : "");
     (void)snprintf(lookup->question, sizeof lookup->question, "%s}", question.data);
     buf_wipe(&question);
     send_question(app, LOOKUP_BY_TICKET, effects);
@@ -435,6 +440,7 @@ void lookup_follow(struct app *app, struct effects *effects)
         lookup_refresh(app, effects);
     } else {
         /* The hub may have told more than is known here: that stands until it answers. */
+        lookup->is_unattended = true;
         ask_hub(app, effects);
     }
 }

@@ -152,7 +152,10 @@ struct lookup {
         LOOKUP_BY_SHORT,
         LOOKUP_BY_TURNS
     } by;
-    char question[TICKET_SIZE + TOKEN_TEXT_SIZE + CONTENT_ID_SIZE + 120];
+    char question[TICKET_SIZE + TOKEN_TEXT_SIZE + CONTENT_ID_SIZE + 140];
+    /* The next question only follows a change. The holder may have walked away by now, so its
+     * answer does not count as news that she has seen. */
+    bool is_unattended;
     char number[TICKET_SIZE]; /* as typed so far */
     bool is_short_unknown;    /* the short one that was typed last led nowhere */
     char phone[PHONE_SIZE];   /* as typed so far */

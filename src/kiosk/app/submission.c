@@ -450,6 +450,7 @@ void submission_follow(struct app *app, struct effects *effects)
     if (result && is_otherwise(app)) {
         /* Its page says what became of it; the result would go on promising, as its slip does. */
         app->visit.submission.is_slip_old = true;
+        app->visit.lookup.is_unattended = true;
         lookup_number(app, answer->ticket, answer->token, effects);
         result->screen = SCREEN_TICKET;
         app_load(app);

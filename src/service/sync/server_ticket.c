@@ -254,7 +254,7 @@ void server_ask_ticket(struct handling *h, struct buf *out)
     buf_puts(out, "{\"ticket\":");
     put_ticket(h, number, has_code, rights, out);
     if ((has_code || is_date_of_scanned_slip(h, number)) && staff[0] == '\0' &&
-        !h->call->is_disk_full) {
+        wire_int(h->body, "unattended", 0) == 0 && !h->call->is_disk_full) {
         heard_record(h->server->store, number, TERMS_ALL, now_of(h));
     }
     buf_puts(out, ",\"dates\":");

@@ -33,9 +33,9 @@ class CounterTest(PageTest):
         browser.follow("a[href$='/agree']")
         offered = "document.querySelectorAll('.visit-time:not([hidden]) :enabled').length == %d"
         browser.click("[name=day]")
-        browser.wait(offered % 8)  # At ten, two of today's hours are over.
+        browser.wait(offered % 9)  # At ten, two of today's hours are over.
         browser.click(".choice:nth-of-type(2) [name=day]")
-        browser.wait(offered % 10)
+        browser.wait(offered % 11)
         browser.click("[name=time]")
         self.show(browser, "agree")
         browser.click(".dock .primary")
@@ -294,6 +294,7 @@ class CounterTest(PageTest):
         head.sign_in(self.head)
         head.ask("/counter/sessions")
         head.ask("/counter/session", {"session": session, "move": "session_off", "why": "1"})
+        kiosk.wait(lambda tree: "这一场取消了" in tree.text(), "the screen that she has left open")
         browser = self.open_browser()
         self.sign_in(browser, self.li)
         browser.go("/tell")
