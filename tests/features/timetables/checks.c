@@ -260,13 +260,16 @@ static bool holds_room(const struct holder *holder)
            !holder->is.is_waiting;
 }
 
+/* A booking that returns late may have begun while another party had the room. */
 static void check_rooms(struct history *h)
 {
+    int now = history_now(h);
     for (int i = 0; i < h->holders_len; i++) {
         for (int k = 0; k < i && holds_room(&h->holders[i]); k++) {
             const struct holder *a = &h->holders[i], *b = &h->holders[k];
             if (holds_room(b) && a->date.programme == b->date.programme &&
-                a->is.hours.start < b->is.hours.end && b->is.hours.start < a->is.hours.end) {
+                a->is.hours.start < b->is.hours.end && b->is.hours.start < a->is.hours.end &&
+                now < a->is.hours.end && now < b->is.hours.end) {
                 check_fail("room: it is given twice: to %s and %s", a->ticket, b->ticket);
             }
         }

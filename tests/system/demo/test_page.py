@@ -370,10 +370,12 @@ class PageTest(DemoBrowserTest):
         return self.browser.value("document.querySelector('main').innerText")
 
     def check_first_impression(self):
-        """The one warning is true: the demo's backup stays on this machine."""
+        """Both warnings are true: the demo's backup and its code stay on this machine."""
         self.open_staff_page("#staff-page")
-        self.assertEqual(self.browser.value("""[...document.querySelectorAll("#health li")].map(
-            row => /Backups are not copied/.test(row.textContent))"""), [True])
+        warnings = self.browser.value("""[...document.querySelectorAll("#health li")].map(
+            row => row.textContent)""")
+        self.assertRegex("\n".join(warnings), r"\ANobody has checked the recovery code.*\n"
+                                              r"No recent backup is on another machine.*\Z")
         for path, words, fault in (("", "Hall kiosk", "broken"),
                                    ("/alarm_chain", "OK", "Failed|Untested|needs? attention"),
                                    ("/ledger/rota", "Mr Li", "Nobody"),

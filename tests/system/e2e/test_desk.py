@@ -60,7 +60,7 @@ class DeskTest(MemberTest):
         kiosk.wait(lambda tree: "网络断了" in tree.text(), "the line to be gone")
         slip, ticket = self.file(kiosk)
         kiosk.end_visit()
-        self.assertEqual(self.order(), slip)
+        self.assertEqual(self.order(), slip.rpartition(".")[0])  # The order lacks her token.
 
         self.sign_in(kiosk, *badge)
         kiosk.scan_until(self.order(), lambda tree: tree.has("move.take"))

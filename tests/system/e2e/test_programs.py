@@ -194,7 +194,8 @@ class ProgramsTest(StageTest):
         self.assertEqual(hub.report("op"), before)
         hub.stop()
         self.leave_a_log(hub.db, hub.db + "-wal")
-        shutil.copy(backup, hub.db)  # by hand, and the log is forgotten
+        hub.ctl("unseal", backup, backup + ".plain")
+        shutil.copy(backup + ".plain", hub.db)  # by hand, and the log is forgotten
         self.check_refused(self.call("yizhan-hub", *self.hub_arguments(db=hub.db)),
                            os.path.basename(hub.db) + "-wal", "move")
         os.unlink(hub.db + "-wal")

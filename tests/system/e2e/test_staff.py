@@ -98,7 +98,7 @@ class StaffTest(MemberTest):
     def test_a_lost_slip(self):
         """Filed at one terminal, printed again at another, as good as the first."""
         self.hub = self.stage.start_hub()
-        badge, pin = self.hire("greeter")
+        badge, pin = self.hire("head")  # A greeter's reprint of a request has no token.
         kiosk, other = self.stage.start_kiosk(), self.stage.start_kiosk()
         lost, ticket = self.file(kiosk)
         kiosk.wait_handed_over()
