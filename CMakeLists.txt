@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.20)
+cmake_minimum_required(VERSION 3.25...4.4)
 project(yizhan VERSION 0.9.0 LANGUAGES C)
 
 if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
@@ -24,12 +24,17 @@ set(YIZHAN_JOURNEYS "${CMAKE_BINARY_DIR}/bin" CACHE PATH
   "where the programs of most long tests are")
 
 if(YIZHAN_KIOSK)
+  # The one C++ module runs beside Debian's libime, with Debian's libstdc++. What a newer compiler
+  # builds would not load on a kiosk, so the system's own is the default.
+  if(NOT DEFINED ENV{CXX})
+    find_program(CMAKE_CXX_COMPILER c++ PATHS /usr/bin NO_DEFAULT_PATH)
+  endif()
   enable_language(CXX)
 elseif(YIZHAN_TESTS)
   message(FATAL_ERROR "The tests need the kiosk. Set YIZHAN_KIOSK=ON, or YIZHAN_TESTS=OFF.")
 endif()
 
-set(CMAKE_C_STANDARD 17)
+set(CMAKE_C_STANDARD 23)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)

@@ -32,7 +32,7 @@ get_filename_component(ime_libraries ${IME_CORE} DIRECTORY)
 find_file(IME_DICTIONARY sc.dict PATHS /usr/share/libime REQUIRED)
 find_file(IME_MODEL zh_CN.lm PATHS ${ime_libraries}/libime REQUIRED)
 add_library(pinyin_module MODULE decoder.cpp)
-set_target_properties(pinyin_module PROPERTIES PREFIX "" OUTPUT_NAME pinyin CXX_STANDARD 17
+set_target_properties(pinyin_module PROPERTIES PREFIX "" OUTPUT_NAME pinyin CXX_STANDARD 23
   LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 target_include_directories(pinyin_module PRIVATE ${PROJECT_SOURCE_DIR}/src)
 target_include_directories(pinyin_module SYSTEM PRIVATE ${IME_INCLUDE} ${FCITX_INCLUDE})

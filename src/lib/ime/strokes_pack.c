@@ -154,8 +154,7 @@ static void pack_one(struct packed *packed, const struct piece *piece)
 static bool write_file(const char *path, const struct packed *packed)
 {
     struct buf out = {0};
-    struct strokes_header header = {STROKES_MAGIC, GRID_SIZE, packed->n,
-                                    (uint32_t)packed->strokes.len, 0};
+    struct strokes_header header = {"", GRID_SIZE, packed->n, (uint32_t)packed->strokes.len, 0};
     memcpy(header.magic, STROKES_MAGIC, sizeof header.magic);
     buf_append(&out, &header, sizeof header);
     buf_append(&out, packed->entries.data, packed->entries.len);

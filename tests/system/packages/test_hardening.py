@@ -4,6 +4,7 @@ import json
 import os
 import pathlib
 import platform
+import re
 import subprocess
 import tempfile
 import unittest
@@ -17,6 +18,10 @@ def run(*command, **variables):
     return result.stdout
 
 
+def list_versions(*command):
+    return set(re.findall(r"(?:GLIBCXX|CXXABI)_[0-9.]+", run(*command)))
+
+
 class Hardening(unittest.TestCase):
     def setUp(self):
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -28,6 +33,7 @@ class Hardening(unittest.TestCase):
                     and not file.is_symlink() and file.read_bytes().startswith(b"\x7fELF")]
         self.assertLessEqual({"yizhan-hub", "yizhan-kiosk", "yizhanctl", "yizhan-xls"},
                              {program.name for program in programs})
+        offered = list_versions("dpkg-query", "--control-show", "libstdc++6", "symbols")
         for program in programs:
             with self.subTest(program.name):
                 # Debian 12's start files lack the mark of control-flow protection, so the linker
@@ -35,12 +41,15 @@ class Hardening(unittest.TestCase):
                 report = run("hardening-check", "--nocfprotection", "--nofortify", program)
                 self.assertIn("Stack protected: yes", report)
                 self.assertIn("Immediate binding: yes", report)
+                # A kiosk has Debian's libstdc++, and not that of the builder's compiler.
+                self.assertLessEqual(list_versions("objdump", "-T", program), offered)
                 if program.name == "yizhan-hub":
                     self.assertIn("Fortify Source functions: yes", report)
                     if platform.machine() == "x86_64":
                         # hardening-check knows only the stack probes of alloca, which is unused.
-                        probe = bytes.fromhex("4881ec00100000 48830c2400")  # sub rsp; or [rsp]
-                        self.assertGreater(program.read_bytes().count(probe), 10)
+                        # The probe is "sub rsp; or [rsp]", on eight bytes or on one.
+                        probe = rb"\x48\x81\xec\0\x10\0\0(?:\x48\x83|\x80)\x0c\x24\0"
+                        self.assertGreater(len(re.findall(probe, program.read_bytes())), 10)
                         endbr64 = b"\xf3\x0f\x1e\xfa"
                         self.assertGreater(program.read_bytes().count(endbr64), 1000)
 
