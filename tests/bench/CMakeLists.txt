@@ -18,6 +18,7 @@ target_compile_definitions(yizhan-bench PRIVATE
   BENCH_FLOOD="${CMAKE_CURRENT_SOURCE_DIR}/flood.py"
   BENCH_OFFICE="${CMAKE_CURRENT_SOURCE_DIR}/office.py"
   BENCH_POSTGRES="${CMAKE_CURRENT_SOURCE_DIR}/postgres.py"
+  BENCH_PYTHON="${Python3_EXECUTABLE}"
   BENCH_SCRIPT="${CMAKE_CURRENT_SOURCE_DIR}/screen.py"
   BENCH_HUB="$<TARGET_FILE:yizhan-hub>")
 target_link_libraries(yizhan-bench PRIVATE flags life writers kiosk ${storm_links})

@@ -32,7 +32,7 @@ struct pacer {
 /* *letters is the end of a pipe from its stdout. */
 static pid_t start_script(const char *const *words, int *letters)
 {
-    const char *arguments[WORDS_MAX] = {"python3", "-B"};
+    const char *arguments[WORDS_MAX] = {BENCH_PYTHON, "-B"};
     for (size_t i = 0; words[i] != NULL && i + 3 < WORDS_MAX; i++) {
         arguments[i + 2] = words[i];
     }
@@ -43,7 +43,7 @@ static pid_t start_script(const char *const *words, int *letters)
     }
     if (pid == 0) {
         dup2(ends[1], STDOUT_FILENO);
-        execvp("python3", (char *const *)arguments);
+        execvp(BENCH_PYTHON, (char *const *)arguments);
         _exit(EXIT_FAILURE);
     }
     close(ends[1]);

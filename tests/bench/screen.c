@@ -30,7 +30,7 @@ static json_t *run_script(const char *name, const char *argument)
     }
     pid_t pid = fork();
     if (pid == 0) {
-        char *argv[] = {"python3", "-B", BENCH_SCRIPT, (char *)name, (char *)argument, NULL};
+        char *argv[] = {BENCH_PYTHON, "-B", BENCH_SCRIPT, (char *)name, (char *)argument, NULL};
         if (dup2(ends[1], STDOUT_FILENO) < 0 || setenv("YIZHAN_BIN", BENCH_PROGRAMS, 1) != 0) {
             _exit(126);
         }
@@ -41,7 +41,7 @@ static json_t *run_script(const char *name, const char *argument)
     }
     close(ends[1]);
     if (pid < 0) {
-        bench_fail("python3 cannot be started");
+        bench_fail("Python cannot be started");
     }
     return listen_to(pid, ends[0]);
 }

@@ -14,7 +14,7 @@ struct server server_start(void)
     if (child == 0) {
         dup2(ends[1], STDIN_FILENO);
         dup2(ends[1], STDOUT_FILENO);
-        execlp("python3", "python3", "-B", BENCH_POSTGRES, BENCH_PROGRAMS "/yizhanctl",
+        execlp(BENCH_PYTHON, BENCH_PYTHON, "-B", BENCH_POSTGRES, BENCH_PROGRAMS "/yizhanctl",
                (char *)NULL);
     }
     if (child <= 0) {
