@@ -104,7 +104,7 @@ static void test_changes_are_noticed(void)
 
 static void test_contact_key(void)
 {
-    static const unsigned char salt[SALT_SIZE] = "the fleet's salt";
+    static const unsigned char salt[SALT_SIZE + 1] = "the fleet's salt";
     unsigned char expected[HASH_SIZE];
     unsigned char key[HASH_SIZE];
     unsigned char other[HASH_SIZE];
@@ -118,7 +118,7 @@ static void test_contact_key(void)
     CHECK(memcmp(key, expected, sizeof key) != 0);
     CHECK_INT(contact_key("13800005679", salt, &contact_cost_least, other), OK);
     CHECK(memcmp(key, other, sizeof key) != 0);
-    static const unsigned char salt2[SALT_SIZE] = "another's salt..";
+    static const unsigned char salt2[SALT_SIZE + 1] = "another's salt..";
     CHECK_INT(contact_key("13800005678", salt2, &contact_cost_least, other), OK);
     CHECK(memcmp(key, other, sizeof key) != 0);
 
