@@ -203,7 +203,7 @@ def purity(tree):
 # What stands beside the sources, and what git and the build keep there.
 TOP = set("""src assets fonts kiosk-config tests CMakeLists.txt README.md yizhan LICENSE
     CMakePresets.json .gitignore .git-blame-ignore-revs .clang-format .clang-tidy .flake8 .ci .github
-    .dockerignore .gitattributes build .git""".split())
+    .dockerignore .gitattributes .python-version build .git""".split())
 
 
 @check("top",
