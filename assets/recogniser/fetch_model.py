@@ -120,6 +120,8 @@ def download_model(name: str, scratch: str) -> Path:
     if mirror:
         # Xet fetches the weights from Hugging Face's own storage, whatever the endpoint is.
         constants.HF_HUB_DISABLE_XET = True
+    # Some set this variable to years, meaning no limit, and the HTTP library then fails at once.
+    constants.HF_HUB_ETAG_TIMEOUT = min(constants.HF_HUB_ETAG_TIMEOUT, 24 * 3600)
     try:
         return Path(snapshot_download(name, revision=TESTED_REVISIONS.get(name),
                                       allow_patterns=NEEDED_FILES, cache_dir=scratch))
