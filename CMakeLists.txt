@@ -157,6 +157,8 @@ file(CONFIGURE OUTPUT generated/base/version_number.h CONTENT "#define VERSION_N
 if(YIZHAN_WERROR)
   add_compile_options(-Werror)
 endif()
+# A crash report names each program by this id, which not every compiler asks for by itself.
+add_link_options(LINKER:--build-id)
 add_library(flags INTERFACE)
 target_include_directories(flags INTERFACE ${PROJECT_BINARY_DIR}/generated)
 target_compile_definitions(flags INTERFACE _POSIX_C_SOURCE=200809L)
