@@ -217,9 +217,9 @@ class BrowserTest(JobTest, FormTest):
         self.has_scripts = False
         self.browser.ask("Emulation.setScriptExecutionDisabled", value=True)
         self.file_leak()
-        self.assertIn("维修志愿队", self.read_at_the_kiosk("经过"))
+        self.assertIn("人工免费", self.read_at_the_kiosk("经过"))
         self.pass_on("owners")
-        self.assertNotIn("维修志愿队", self.read_at_the_kiosk(OWNERS))
+        self.assertNotIn("人工免费", self.read_at_the_kiosk(OWNERS))
         self.kiosk.stop()
         self.decline(self.print_slip())
         self.pass_on("plumber")
