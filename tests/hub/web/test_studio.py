@@ -96,7 +96,7 @@ class StudioTest(PageTest):
         self.check_page(browser, "studio-review")
         self.press("up", "preview")
         shown = browser.value("document.querySelector('#preview-texts-0').textContent")
-        self.assertIn("周五停水", shown)
+        self.assertNotIn("周五停水", shown)  # The notice has a draft of its own.
         self.assertNotIn("借房间", shown)
         self.check_page(browser, "studio-preview")
         browser.switch_language()
@@ -111,13 +111,18 @@ class StudioTest(PageTest):
                          ["about", "report", "request", "policy"])
         self.assertEqual([(at, tile["name"]) for at, tile in enumerate(menu["items"])
                           if "from" in tile], [(6, "借房间")])
-        new, = (one for name, one in self.content("notice").items() if name not in before[1])
-        self.assertEqual(new["body"], {"zh": MEANT, "en": ENGLISH})
+        self.assertEqual(self.content("notice"), before[1])
         self.assertIn("Waiting for 1 kiosk", browser.text())
         self.hub.ctl("retire", self.hub.rows("SELECT id FROM kiosk")[0]["id"])
         browser.wait("!document.body.innerText.includes('not updated yet')")
         self.press("back")
         self.assertEqual((self.content("menu"), self.content("notice")), before)
+
+        browser.go("")
+        browser.follow(".unpublished a")
+        self.press("publish")
+        new, = (one for name, one in self.content("notice").items() if name not in before[1])
+        self.assertEqual(new["body"], {"zh": MEANT, "en": ENGLISH})
 
 
 if __name__ == "__main__":

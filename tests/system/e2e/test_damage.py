@@ -37,6 +37,7 @@ class DamageTest(StageTest):
         os.unlink(database)
         kiosk.display.hand.tap(5, 5)
         kiosk.wait_log("rescued 1 unsent")
+        wait_until(lambda: os.path.exists(database), "the rebuilt database")
         kiosk.stop()
         overwrite(database)
         kiosk.start()

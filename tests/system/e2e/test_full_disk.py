@@ -2,7 +2,9 @@
 
 import contextlib
 import errno
+import glob
 import os
+import shutil
 import subprocess
 import sys
 import threading
@@ -98,8 +100,11 @@ class FullDiskTest(StageTest):
 
         # The journal is written when the hub stops, and the hub starts on the full disk.
         hub.stop()
+        # A reader needs room beside the journal, so it gets a copy on another disk.
+        for path in glob.glob(hub.db + ".journal*"):
+            shutil.copy(path, self.stage.folder)
+        journal = os.path.join(self.stage.folder, os.path.basename(hub.db) + ".journal")
         hub.start(health=503)
-        journal = hub.db + ".journal"
         self.assertTrue(database.rows(journal, "SELECT 1 FROM op WHERE kind = 'sos'", ()))
         kiosk.tap("sos.off")
         kiosk.tap("sos.cancel")

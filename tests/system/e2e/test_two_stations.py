@@ -53,8 +53,8 @@ class TwoStationsTest(AfternoonTest):
         self.touch("print.again", kiosk=stop)
         first, again = (list_lines(wait_until(kiosk.slips, "a slip")[0]) for kiosk in (home, stop))
         self.assertTrue(first[0] in again, "the station's name differs")
-        # Above the time of printing, a reprint lacks only the short number and the title's "1 位".
-        self.assertEqual(sum(line not in again for line in first[:-1]), 2)
+        # Above the time of printing, a reprint lacks only the title's "1 位".
+        self.assertEqual(sum(line not in again for line in first[:-1]), 1)
         self.assertNotIn("不在这里", home.scan_until(qr, lambda tree: tree.screen == "ticket").text())
         return qr
 
