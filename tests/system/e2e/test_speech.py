@@ -115,7 +115,7 @@ class SpeechTest(StageTest):
         for digit in short.replace(" ", ""):
             kiosk.key(digit)
         said = self.press(kiosk, "KP_Enter")
-        self.assertTrue(said.startswith("您的小票\n"), said)
+        self.assertTrue(said.startswith("路灯坏了\n"), said)
         self.assertIn("还没人接", said)
 
     def test_the_pace_is_the_listeners(self):

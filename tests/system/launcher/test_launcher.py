@@ -289,7 +289,7 @@ class LauncherTest(CheckoutTest):
         (self.folder / "mended").touch()
         status, out, err = self.call("test", "--rerun-failed", PATH=path)
         self.assertEqual(status, 0, err)
-        self.assertIn("0 tests failed out of 1", out)
+        self.assertIn("100% tests passed", out)
         self.assertIn("installing gcc", err)
         self.assertNotIn("chromium", err)
         self.assertFalse((self.folder / "build/test/bin").exists())

@@ -134,7 +134,7 @@ static void put_care(struct buf *out, bool has_cases)
     buf_fini(&rest);
 }
 
-/* For community.h. A claim lapses soon enough to be seen. */
+/* For community.h. A claim falls due within a history, but lapses only a working day later. */
 static void put_community(struct buf *out, bool has_cases)
 {
     put_row(out, "emergency", "alarms",

@@ -18,7 +18,6 @@
       "n IN (SELECT envelope_op FROM notification WHERE state = 'sent')")                          \
     X(CLAIMS, "claims", "kind = 'file' AND body ->> 'posting' <> '' AND code = 'accepted'")        \
     X(CLAIMS_SECOND, "claims that came second", "reason = 'posting_claimed'")                      \
-    X(CLAIMS_LAPSED, "claims that lapsed", "kind = 'posting_lapse' AND code = 'accepted'")         \
     X(JOINS, "sightings joined", "kind = 'join' AND code = 'accepted'")                            \
     X(PHONE_BOOKINGS, "bookings by phone",                                                         \
       "kind = 'book' AND body ->> 'via' = 'phone' AND code = 'accepted'")                          \

@@ -102,9 +102,11 @@ class FirstWeek(StationTest):
         self.hub.stop()
         self.hub.public_url, self.hub.options = self.hub.url, ["--phones", "on"]
         self.hub.start()
-        for form in (self.own.id + "-appointment", "praise"):
-            page = self.client.get(f"/S/{self.own.id}/services/request/{form}")
-            self.assertNotIn("工作日", text(expect(page, "个值班日内")))
+        forms = [row["id"] for row in self.hub.rows("SELECT id FROM content WHERE kind = 'request'")]
+        pages = "".join(text(self.client.get(f"/S/{self.own.id}/services/request/{form}"))
+                        for form in forms)
+        self.assertIn("个值班日内", pages)
+        self.assertNotIn("个工作日", pages)
 
     def test_today_lists_a_confidential_session_by_its_real_name(self):
         self.begin(stations.CENTRE)
