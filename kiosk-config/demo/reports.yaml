@@ -37,8 +37,7 @@ reports:
       - {code: "16", figure: hand-outs}
       - {code: "17", figure: leaflets}
       - {code: "18", figure: visitors}
-      - {code: "19", figure: booked}
-      - {code: "20", name: {zh: 其他要说明的情况, en: Other remarks}}
+      - {code: "19", name: {zh: 其他要说明的情况, en: Other remarks}}
     signs:
       - {zh: 填报人, en: Filled in by}
       - {zh: 审核人, en: Checked by}

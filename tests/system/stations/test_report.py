@@ -224,7 +224,7 @@ class Report(StationTest):
         self.touch("menu.services item.*haircut session.*haircut* session.book" + CONTACT)
         slip = self.kiosk.wait_handed_over().of_role("qr")[0].value
         self.kiosk.end_visit()
-        self.did("a booking, which is no attendance yet", "预约人次", way="kiosk")
+        self.did("a booking, which is no attendance yet", way="kiosk")
         self.kiosk.scan_until(slip, lambda tree: tree.screen != "home")
         self.at_kiosk("*check_in?")
         self.did("its check-in at the kiosk", "活动场次", "参加人次")
@@ -232,15 +232,15 @@ class Report(StationTest):
         path = f"/S/{self.own.id}/activities/{session}"
         turns = Client(self.hub.port).get(path).forms[0].fields["f.turn"]
         self.send_from_phone(path, {"f.seats": "1", "f.turn": turns[-1], "phone": "13800376024"})
-        self.did("a booking from a phone", "预约人次", way="phone")
+        self.did("a booking from a phone", way="phone")
         submit(self.client, self.follow(self.open("participants/" + session), "/new/book/"),
                'name="f.seats"', {"f.seats": "1", "f.turn": turns[-2], "f.consent": "1"})
-        self.did("a booking at the desk", "预约人次", way="desk")
+        self.did("a booking at the desk", way="desk")
         for _ in range(2):
             submit(self.client, self.open("participants/" + session), 'value="check_in"')
             self.did("a check-in at the desk", "参加人次")
         submit(self.client, self.open("participants/" + session), 'action="/counter/there"')
-        self.did("a guest without a booking at the desk", "预约人次", "参加人次", way="desk")
+        self.did("a guest without a booking at the desk", "参加人次", way="desk")
 
     def add_resident(self):
         submit(self.client, self.open(f"ledger/people/new/{self.own.id}-estate-1/3"), "f.unit",
