@@ -74,10 +74,11 @@ class WizardMarkerTest(test_markers.MarkerTest):
     def fill_the_figures(self):
         """Adds a resident, and a kiosk's day on which a visitor has searched for a marker."""
         here, kiosk = self.station.own.id, self.station.kiosk
-        submit(self.manager, self.manager.get(f"/counter/ledger/people/new/{here}-estate-1/3"),
-               "f.unit", {"f.name": self.markers.new("f.name", "the register"), "f.unit": "1",
-                          "f.room": "201", "part": "people.save"})
-        self.assertEqual(len(self.hub.rows("SELECT id FROM resident")), 1)
+        if self.hub.rows("SELECT id FROM content WHERE kind = 'estate'"):  # A point has none.
+            submit(self.manager, self.manager.get(f"/counter/ledger/people/new/{here}-estate-1/3"),
+                   "f.unit", {"f.name": self.markers.new("f.name", "the register"), "f.unit": "1",
+                              "f.room": "201", "part": "people.save"})
+            self.assertEqual(len(self.hub.rows("SELECT id FROM resident")), 1)
         kiosk.tap("home.search")
         kiosk.type(self.markers.new("field.search", "the kiosk"))
         kiosk.wait(lambda tree: tree.settled and tree.node("field.search").value)

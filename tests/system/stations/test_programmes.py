@@ -149,8 +149,8 @@ class Growing(StationTest):
         self.start(sharing)
         menu = f"menu/{self.own.id}-resident"
         tiles = self.read_objects()[menu]
-        submit(self.client, self.open(f"programmes/{sharing}/stop"), 'class="stop"')
         self.publish_until_tomorrow(f"programmes/{paused}/stop", "stop")
+        self.publish_until_tomorrow(f"programmes/{sharing}/stop", "stop")
         expect(self.open("content"), "“雨伞”已排好1月14日起开办")
         self.start(paused)
         self.stop(paused)
@@ -187,7 +187,7 @@ class Growing(StationTest):
         self.assertEqual(self.read_objects(), expected)
 
         self.start("amenities.water")
-        submit(self.client, self.open("programmes/amenities.water/stop"), 'class="stop"')
+        self.publish_until_tomorrow("programmes/amenities.water/stop", "stop", 15)
         self.publish_until_tomorrow("programmes/amenities.microwave/stop", "stop", 15)
         self.start("amenities.water")
         self.stop("amenities.water")

@@ -127,7 +127,7 @@ class PagesTest(StationTest):
             "notices: [{id: water, kind: closed, title: 后天停水, from: 2027-01-10,"
             " until: 2027-01-12}]", "utf-8")
         self.hub.ctl("load", str(self.content))
-        wait_until(lambda: "1月10日发布：后天停水" in self.ask("/S/demo").text, "the notice")
+        wait_until(lambda: "后天停水（1月10日发布）" in self.ask("/S/demo").text, "the notice")
         self.assertEqual(self.ask("/S/demo/notices").text.count("1月10日发布"), 1)
 
     def test_a_search_for_the_hours_tells_of_a_later_closure(self):

@@ -40,7 +40,7 @@ menus:
       - {id: services, icon: search, name: {zh: 找服务, en: Services}, line: {zh: 理发、体检、代办, en: "Hair, health"}, target: services}
       - {id: request, icon: doc, name: {zh: 我要办事, en: Requests}, line: {zh: 代买、找人聊聊, en: "Errands, advice"}, target: requests}
       - {id: rooms, icon: room, name: {zh: 共享空间, en: Rooms}, line: {zh: 会议室、舞蹈室, en: "Meetings, dance"}, target: rooms}
-      - {id: lend, icon: raincoat, name: {zh: 借雨衣, en: Raincoats}, line: {zh: 还有雨伞、充电宝, en: "Umbrellas, power banks"}, target: lend, ref: raincoats}
+      - {id: lend, icon: raincoat, name: {zh: 借雨衣, en: Raincoats}, line: {zh: 还有雨伞、充电宝, en: Umbrellas too}, target: lend, ref: raincoats}
       - {id: supplies, icon: gift, name: {zh: 领物资, en: Supplies}, line: {zh: 按季节，免费, en: "Free, by season"}, target: supplies}
       - {id: voice, icon: talk, name: {zh: 有话要说, en: Speak up}, target: request, ref: rider-voice, quick: true}
       - {id: about, icon: info, name: {zh: 驿站设施, en: Facilities}, line: {zh: 饮水、厕所、充电, en: "Water, toilet"}, target: page, ref: facilities}
