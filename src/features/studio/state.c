@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/content/diff/copy_catalogue.h"
+#include "core/content/diff/shared.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/publishing/forecast.h"
@@ -120,14 +121,16 @@ static void derive(struct studio *studio)
     json_decref(faces);
 }
 
-static void load(struct studio *studio, const json_t *draft)
+static void load(struct studio *studio, const json_t *stored)
 {
+    json_t *draft = shared_rebase_edits(studio->features, studio->base, stored);
     json_t *copy = json_copy(studio->base), *unfit = edits_merge(copy, draft);
     json_t *edits = edits_between(studio->features, studio->base, copy);
     replace(&studio->clashes, clashes_list(unfit, draft));
     replace(&studio->edits, edits);
     replace(&studio->copy, copy);
     json_decref(unfit);
+    json_decref(draft);
     derive(studio);
 }
 

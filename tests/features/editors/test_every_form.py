@@ -7,6 +7,7 @@ publish in the other. A second test compares the editor's previews with a real k
 
 import datetime
 import html
+import json
 import re
 
 import ending
@@ -95,7 +96,18 @@ class Centre(StageTest):
         return client.get(f"/counter/{path}?station={self.own.id}")
 
     def read(self):
-        return list_leaves(read_content(self.hub))
+        """A station's own version of a shared form is read in the place of that form. Making one
+        also ends the station's declining of the form."""
+        content = read_content(self.hub)
+        content["station/" + self.own.id].pop("declines", None)
+        owns = {one["id"]: one["replaces"] for name, one in content.items()
+                if name.startswith("request/") and "replaces" in one}
+        for own, shared in owns.items():
+            form = content.pop("request/" + own)
+            del form["replaces"]
+            content["request/" + shared] = form | {"station": ""}
+            content = json.loads(json.dumps(content).replace(own, shared))
+        return list_leaves(content)
 
     def crawl(self):
         """Returns {link: mark} of the editor's forms."""
@@ -193,7 +205,11 @@ class Forms(Centre):
         self.publish(self.second, answer)
         second_alone = compare(base, self.read())
         self.check_alone(changes[1], second_alone)
-        self.publish(self.first, self.send(self.first, pages[0], mark, changes[0], do="publish"))
+        answer = self.send(self.first, pages[0], mark, changes[0], do="publish")
+        if "本站另有一份" in text(answer):  # Her page is of the shared form, which the station has left.
+            self.assertEqual(compare(base, self.read()), second_alone)
+            return True
+        self.publish(self.first, answer)
         self.assertEqual(compare(base, self.read()), both, changes)
         if not first_alone.keys() & second_alone.keys():
             self.assertEqual(both, first_alone | second_alone, changes)

@@ -93,6 +93,43 @@ static void move_references(const struct mechanism *const *features, json_t *cop
     arena_fini(&arena);
 }
 
+static json_t *copy_form(const json_t *shared, const char *own, const char *station)
+{
+    json_t *form = json_deep_copy(shared);
+    json_object_set_new(form, "id", json_string(own));
+    json_object_set_new(form, "station", json_string(station));
+    json_object_set_new(form, "replaces", json_string(json_word(shared, "id")));
+    return form;
+}
+
+json_t *shared_rebase_edits(const struct mechanism *const *features, const json_t *copy,
+                            const json_t *edits)
+{
+    json_t *rebased = json_array();
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        bool is_made_twice = edit_is_whole(&edit) && edit.was == NULL && edit.now != NULL &&
+                             copy_object(copy, edit.thing.kind, edit.thing.id) != NULL;
+        const json_t *shared =
+            is_made_twice ? shared_find(copy, json_word(edit.now, "replaces")) : NULL;
+        if (shared == NULL) {
+            json_array_append(rebased, json_array_get(edits, i));
+            continue;
+        }
+        json_t *before = json_object(), *after = json_object();
+        json_t *form = copy_form(shared, edit.thing.id, json_word(edit.now, "station"));
+        (void)copy_set(before, &edit.thing, form);
+        (void)copy_set(after, &edit.thing, edit.now);
+        json_t *changes = edits_between(features, before, after);
+        json_array_extend(rebased, changes);
+        json_decref(changes);
+        json_decref(form);
+        json_decref(after);
+        json_decref(before);
+    }
+    return rebased;
+}
+
 const char *shared_make_own(const struct mechanism *const *features, json_t *copy,
                             const char *station, const char *id)
 {
@@ -100,11 +137,8 @@ const char *shared_make_own(const struct mechanism *const *features, json_t *cop
         char own[CONTENT_NAME_MAX + 1];
         const char *kind =
             copy_object(copy, "request", id) != NULL ? "request" : content_kind_word(CONTENT_JOT);
-        json_t *form = json_deep_copy(shared_find(copy, id));
         edit_make_id(id, id, station, own);
-        json_object_set_new(form, "id", json_string(own));
-        json_object_set_new(form, "station", json_string(station));
-        json_object_set_new(form, "replaces", json_string(id));
+        json_t *form = copy_form(shared_find(copy, id), own, station);
         (void)copy_set(copy, &(struct thing){kind, own, "", ""}, form);
         json_decref(form);
         move_references(features, copy, station, &(struct thing){kind, id, "", ""}, own);

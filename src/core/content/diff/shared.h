@@ -19,5 +19,9 @@ const char *shared_find_own(const json_t *copy, const char *station, const char 
  * then name it. Returns NULL if there is no such shared form. */
 const char *shared_make_own(const struct mechanism *const *features, json_t *copy,
                             const char *station, const char *id);
+/* Two editors may each make that version. Returns the edits, in which making one that the copy has
+ * by now is replaced by the changes to the shared form's fields. The caller owns them. */
+json_t *shared_rebase_edits(const struct mechanism *const *features, const json_t *copy,
+                            const json_t *edits);
 
 #endif
