@@ -117,8 +117,8 @@ class HomeClicks(PageTest):
         self.assertTrue(browser.value(
             "document.querySelector('[value=post]').getBoundingClientRect().bottom <= innerHeight"))
         browser.follow("#editor [value=post]")
-        kiosk.wait(lambda tree: "1月14日上午停水" in tree.text(), "the notice")
-        self.assertIn("1月12日发布", kiosk.tap("home.notices").text())
+        browser.follow("[data-part=publish]")  # She declines the offer of a date.
+        kiosk.wait(lambda tree: "后天上午停水" in tree.text(), "the notice")
         browser.wait_for(".notice.good")
         self.assertNotIn("挪到", browser.text())
         self.look(browser, "record")

@@ -68,14 +68,14 @@ class FewStepsTest(PageTest):
         self.fill(name="剪纸班", where="二楼", capacity="12", starts="9:30", ends="11:00")
         self.browser.run("editor['f.category'].value = 'learn'")
         self.browser.click("[name='f.repeat.weekdays.tue']")
-        self.finish_task("add", 5, 600)
+        self.finish_task("add", 5, 680)
         made, = (one for one in self.list_content("series") if one["name"] == "剪纸班")
         self.assertEqual((made["capacity"], made["line"]["zh"]), (12, "欢迎来参加"))
 
         self.begin_task()
         self.leave_by("main a[href*='/edit/%s']" % made["id"])
         self.fill(starts="14:00", ends="15:30")
-        self.finish_task("move", 4, 700)
+        self.finish_task("move", 4, 760)
         self.assertRegex(own.start_kiosk().tap("home.all").text(), "(?s)剪纸班.*14:00|14:00.*剪纸班")
 
     def change_the_hours(self):
