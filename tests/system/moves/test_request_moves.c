@@ -258,8 +258,8 @@ static void check_words(struct walk *walk, int slip)
         " (SELECT CASE WHEN o.body ->> 'referred' IS NOT NULL THEN 'referred' END FROM op o"
         " WHERE r.state = 'refused' AND o.kind = 'refuse' AND o.ticket IN (" REQUEST_GROUP_TICKETS
         ") ORDER BY o.n DESC LIMIT 1), CASE WHEN r.state = 'filed' AND r.owner <> '' AND (SELECT e.kind FROM ticket_event e"
-        " WHERE e.ticket = r.ticket AND e.kind IN('transfer', 'merge', 'reopen')"
-        " ORDER BY e.turn DESC LIMIT 1) <> 'reopen' THEN 'assigned' END, r.state) FROM request r WHERE r.ticket = ?1",
+        " WHERE e.ticket = r.ticket AND e.kind IN('transfer', 'merge', 'reopen', 'carried_on')"
+        " ORDER BY e.turn DESC LIMIT 1) IN('transfer', 'merge') THEN 'assigned' END, r.state) FROM request r WHERE r.ticket = ?1",
         "s", walk->tickets[slip]);
     const char *facts = query_next(row) ? arena_strdup(arena, query_text(row, 1)) : "";
     bool is_untaken = query_int(row, 0) != 0, is_told = false;
