@@ -141,6 +141,7 @@ class AlarmLinkTest(PageTest):
         self.sign_in(browser, self.li)
         browser.stop_pulse()
         browser.run("refresh = checkAlerts = takeAlerts = async () => {}")
+        browser.wait("!isRefreshing")  # A copy of the page may be on its way.
         Tab(first, path).submit('value="alarm.take"')
         browser.follow("#alerts button")
         self.assertRegex(browser.text(), "(?s)wang在路上.*刚才点的没有记下.*我先到了")

@@ -102,8 +102,8 @@ class FirstWeek(StationTest):
         self.hub.stop()
         self.hub.public_url, self.hub.options = self.hub.url, ["--phones", "on"]
         self.hub.start()
-        forms = [row["id"] for row in self.hub.rows("SELECT id FROM content WHERE kind = 'request'")]
-        pages = "".join(text(self.client.get(f"/S/{self.own.id}/services/request/{form}"))
+        forms = self.hub.rows("SELECT id FROM content WHERE kind = 'request'")
+        pages = "".join(text(self.client.get(f"/S/{self.own.id}/services/request/{form['id']}"))
                         for form in forms)
         self.assertIn("个值班日内", pages)
         self.assertNotIn("个工作日", pages)
