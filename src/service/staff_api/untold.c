@@ -59,9 +59,12 @@ static bool is_promoted(const struct concerned_row *row)
  * resident last heard that it was cancelled. */
 static instant find_former_time(const struct concerned_row *row)
 {
-    return is_promoted(row)              ? 0
-           : row->known.off == TERMS_OFF ? row->truth.comes_at
-                                         : row->known.comes_at;
+    /* She may have heard of the offered place before its time changed. */
+    bool knows_other_time = row->known.state == TERMS_PLACE && row->known.off == TERMS_ON &&
+                            row->known.comes_at != row->truth.comes_at;
+    return is_promoted(row) && !knows_other_time ? 0
+           : row->known.off == TERMS_OFF         ? row->truth.comes_at
+                                                 : row->known.comes_at;
 }
 
 /* Returns whether the change concerns a booking's time, so that booking_say_change can describe
