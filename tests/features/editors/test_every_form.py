@@ -205,11 +205,7 @@ class Forms(Centre):
         self.publish(self.second, answer)
         second_alone = compare(base, self.read())
         self.check_alone(changes[1], second_alone)
-        answer = self.send(self.first, pages[0], mark, changes[0], do="publish")
-        if "本站另有一份" in text(answer):  # Her page is of the shared form, which the station has left.
-            self.assertEqual(compare(base, self.read()), second_alone)
-            return True
-        self.publish(self.first, answer)
+        self.publish(self.first, self.send(self.first, pages[0], mark, changes[0], do="publish"))
         self.assertEqual(compare(base, self.read()), both, changes)
         if not first_alone.keys() & second_alone.keys():
             self.assertEqual(both, first_alone | second_alone, changes)

@@ -89,6 +89,18 @@ static void open_draft(const struct editor_place *place)
     }
 }
 
+void editor_open_object(struct editor_place *place)
+{
+    const struct turn *turn = place->turn;
+    open_draft(place);
+    if (place->kind == CONTENT_LOOK && place->page != EDITOR_RETIRE) {
+        aim_at_look(place);
+    }
+    place->is_found =
+        place->id[0] != '\0' && objects_find(place->sitting->studio, place->kind, place->id,
+                                             turn->lang, turn->arena, &place->entry);
+}
+
 /* Returns false if it has made a refusal the answer. */
 static bool find(struct turn *turn, struct editor_place *place)
 {
@@ -104,14 +116,8 @@ static bool find(struct turn *turn, struct editor_place *place)
     if (place->kind == CONTENT_NOTICE && place->page == EDITOR_LIST) {
         place->page = EDITOR_NEW; /* The current notices are listed above the form. */
     }
-    open_draft(place);
-    if (place->kind == CONTENT_LOOK && place->page != EDITOR_RETIRE) {
-        aim_at_look(place);
-    }
-    const struct studio *studio = place->sitting->studio;
-    place->is_found = place->id[0] != '\0' && objects_find(studio, place->kind, place->id,
-                                                           turn->lang, turn->arena, &place->entry);
-    if (!objects_may_edit(studio, place->kind) || !is_allowed(place)) {
+    editor_open_object(place);
+    if (!objects_may_edit(place->sitting->studio, place->kind) || !is_allowed(place)) {
         counter_refuse(turn, FORBIDDEN,
                        place->is_found && place->entry.is_shared ? MSG_EDITOR_SHARED_NOT_YOURS
                                                                  : MSG_EDITOR_NOT_YOURS);

@@ -70,6 +70,24 @@ static struct web_draft find_draft(const struct editor_place *place)
                           (struct text){titles[LANG_ZH], titles[LANG_EN]});
 }
 
+/* A colleague may have made the station's own version of a shared form since this page was opened.
+ * Unless `sent` asks for all stations, the result names that version, so that the two editors'
+ * changes are merged in it. */
+static const struct editor_place *find_target(const struct editor_place *place, const char *sent)
+{
+    struct arena *arena = place->turn->arena;
+    const char *own = editor_find_replacement(place, place->id);
+    if (own == NULL || place->page != EDITOR_EDIT || place->ready_made != NULL ||
+        form_take_pasted(sent, VALUES_PREFIX SHARED, false, arena)[0] != '\0') {
+        return place;
+    }
+    struct editor_place *target = arena_alloc(arena, sizeof *target);
+    *target = *place;
+    target->id = arena_strdup(arena, own);
+    editor_open_object(target);
+    return target;
+}
+
 /* ---- the form's state (struct sheet) ---- */
 
 static const struct studio *find_studio(const struct editor_place *place)
@@ -624,6 +642,7 @@ enum counter_next editor_show_form(const struct editor_place *place)
     if (has_tab(place) && (tab == NULL || !str_equal(tab, turn->tab))) {
         return turn_go(turn, draft.link);
     }
+    place = find_target(place, draft.fields);
     struct sheet *sheet = open_sheet(place, draft.fields);
     json_t *content = NULL;
     /* This URL parameter means that staff chose a picture file that was not uploaded. The form's
@@ -658,6 +677,7 @@ enum counter_next editor_follow_form(const struct editor_place *place)
 {
     struct turn *turn = place->turn;
     const struct env *env = turn->counter->env;
+    place = find_target(place, turn->request->form);
     struct sheet *sheet = open_sheet(place, turn->request->form);
     struct html html = {turn->arena, turn->store, turn->lang, .now = env->wall(env->ctx)};
     json_t *content = NULL;
@@ -769,6 +789,7 @@ enum counter_next editor_take_form(const struct editor_place *place)
     const char *form = turn->request->form;
     const char *command = form_take_pasted(form, "do", false, turn->arena);
     struct web_draft draft = find_draft(place);
+    place = find_target(place, form);
     struct sheet *sheet = open_sheet(place, form);
     struct object_sentences known = {0};
     bool is_to_review = str_equal(command, "publish") || is_to_post(place);

@@ -67,6 +67,10 @@ enum counter_next place_continue_at(const struct editor_place *place, const char
  * warning other than the `known` ones. */
 enum counter_next place_publish(const struct editor_place *place, struct object_sentences known);
 
+/* ---- address.c ---- */
+/* Opens the draft that belongs to the place's object, and sets `is_found` and `entry`. */
+void editor_open_object(struct editor_place *place);
+
 /* ---- page_lists.c, page_form.c and page_retire.c ---- */
 /* Writes the reminder of a draft that is not published yet. */
 void editor_put_unpublished(const struct editor_place *place, struct html *html);
