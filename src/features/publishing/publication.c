@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "core/domain/rules_version.h"
 #include "core/staff/member.h"
+#include "features/publishing/completion.h"
 #include "features/publishing/edit_op.h"
 #include "features/publishing/guard.h"
 #include "features/publishing/leftover.h"
@@ -101,6 +102,9 @@ static void turn_row(struct application *a, struct publication_row *row, enum pu
                              : turn_begin(turning, row, others, before);
         write_copy(a, before, after);
         close_leftovers(a->store, row, others, after);
+        if (ends) {
+            completion_request(a->store, row, before, after);
+        }
         row->revision = revision;
         publication_rows_fini(&others);
         json_decref(after);
@@ -133,14 +137,19 @@ static void set_due(struct store *store, const char *id)
     }
 }
 
+static int64_t make_revision(const struct application *a)
+{
+    int64_t last = revision_in_force(a->store);
+    return edit_op_now(a) > last ? edit_op_now(a) : last + 1;
+}
+
 /* The rows of one station, or with "" of all; together they make one revision. `own` is NULL
  * unless this op has just accepted the edits. */
 static void turn(struct application *a, const char *id, const char *station,
                  enum publication_state to, const struct acceptance *own)
 {
     struct publication_rows rows = publication_rows_of(a->store, id);
-    int64_t last = revision_in_force(a->store);
-    int64_t revision = edit_op_now(a) > last ? edit_op_now(a) : last + 1;
+    int64_t revision = make_revision(a);
     bool is_revised = false;
     json_t *before = timeline_begin(a);
     for (size_t i = 0; i < rows.n; i++) {
@@ -407,11 +416,38 @@ static void time_judge(struct application *a)
     verdict_set_by_hub(a, REASON_NONE);
 }
 
+/* Makes the further edits of an end (completion.h), which settle some of its leftovers. */
+static void complete_end(struct application *a, const char *id)
+{
+    struct publication_rows rows = publication_rows_of(a->store, id);
+    int64_t revision = make_revision(a);
+    json_t *timelines = timeline_begin(a);
+    json_t *before = publication_read_content(a->store, a->body.station);
+    json_t *after = json_copy(before);
+    completion_apply(after, edit_op_member(a, "edits"));
+    write_copy(a, before, after);
+    for (struct publication_row *row = rows.all; row < rows.all + rows.n; row++) {
+        if (str_equal(row->station, a->body.station)) {
+            completion_update_leftovers(row, edit_op_member(a, "edits"), after);
+            row->revision = revision;
+            publication_row_write(a->store, row);
+        }
+    }
+    publish_end(a, revision, timelines);
+    json_decref(after);
+    json_decref(before);
+    publication_rows_fini(&rows);
+}
+
 static void time_effect(struct application *a)
 {
     char id[PUBLICATION_ID_SIZE];
     hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
-    turn(a, id, "", a->kind == OP_EDIT_BEGIN ? PUBLICATION_IN_FORCE : PUBLICATION_OVER, NULL);
+    if (edit_op_member(a, "edits") != NULL) {
+        complete_end(a, id);
+    } else {
+        turn(a, id, "", a->kind == OP_EDIT_BEGIN ? PUBLICATION_IN_FORCE : PUBLICATION_OVER, NULL);
+    }
 }
 
 /* Of those that are due at one instant first what ends, then as they were made. */

@@ -30,6 +30,7 @@
     X(expiry)                                                                                      \
     X(ended_services)                                                                              \
     X(publication)                                                                                 \
+    X(resettle)                                                                                    \
     X(timeline)                                                                                    \
     X(publication_replica)                                                                         \
     X(shown)                                                                                       \

@@ -1,13 +1,18 @@
 /* Stopping and restarting the programmes of the example station, which was loaded from files.
  * It tries one of each section alone, or with the argument `all` every one. */
+#include <ctype.h>
+#include <stdlib.h>
+
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/content/diff/digest.h"
 #include "core/content/diff/edit_merge.h"
 #include "core/content/diff/shared.h"
 #include "core/store/revision.h"
+#include "features/publishing/completion.h"
 #include "features/publishing/turn.h"
 #include "service/registry/features.h"
+#include "service/setup/stopping/resettle.h"
 #include "service/setup/stopping/stopping.h"
 #include "support/check.h"
 #include "support/world.h"
@@ -279,6 +284,189 @@ static void test_edits_before_a_dated_stop_return(bool is_large)
     reset();
 }
 
+/* ---- pauses of programmes that share a tile, a page or a form ---- */
+
+enum { ROWS_MAX = 8 };
+
+/* Returns whether the values differ only in the order of their lists' entries. */
+static bool is_reordered(const json_t *a, const json_t *b)
+{
+    const char *key;
+    json_t *value;
+    bool is = json_array_size(a) == json_array_size(b) && json_object_size(a) == json_object_size(b);
+    for (size_t i = 0; is && i < json_array_size(a); i++) {
+        is = false;
+        for (size_t k = 0; !is && k < json_array_size(b); k++) {
+            is = is_reordered(json_array_get(a, i), json_array_get(b, k));
+        }
+    }
+    json_object_foreach((json_t *)a, key, value)
+    {
+        is = is && is_reordered(value, json_object_get(b, key));
+    }
+    return json_is_array(a) || json_is_object(a) ? is : json_equal(a, b);
+}
+
+/* Fails unless the content is as if the programmes that no longer run had simply been stopped. */
+static void check_as_if_stopped(const json_t *original, bool may_reorder, const char *what)
+{
+    json_t *actual = content, *records = copy_list(actual, "origin");
+    content = json_copy((json_t *)original);
+    for (size_t i = 0; i < json_array_size(records); i++) {
+        const json_t *record = json_array_get(records, i);
+        const char *key = json_word(record, "programme");
+        const json_t *earlier = origin_find(content, "demo", key);
+        if (json_object_get(record, "stopped") && !json_object_get(earlier, "stopped")) {
+            (void)turn(STOP, key);
+        }
+    }
+    json_t *edits = edits_between(mechanisms, content, actual);
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        if (thing_kind(&edit.thing) != CONTENT_ORIGIN &&
+            !(may_reorder && is_reordered(edit.was, edit.now))) {
+            char *text = json_dumps(json_array_get(edits, i), JSON_COMPACT);
+            check_fail("%s differs by %s", what, text);
+            free(text);
+        }
+    }
+    json_decref(edits);
+    json_decref(records);
+    json_decref(content);
+    content = actual;
+}
+
+/* Begins or ends the row as the hub does. */
+static void turn_row(struct publication_row *row, struct publication_rows rows)
+{
+    json_t *before = content;
+    content = turn_foresee(mechanisms, row, rows, before, examples.today);
+    json_t *undoing = row->state == PUBLICATION_OVER
+                          ? completion_list_undoing(mechanisms, row->edits, before, content)
+                          : NULL;
+    if (undoing != NULL) {
+        struct installer ended = begin(content);
+        json_t *settled = resettle_content(&ended, undoing);
+        json_t *edits = edits_between(mechanisms, content, settled);
+        completion_apply(content, edits);
+        completion_update_leftovers(row, edits, content);
+        json_decref(edits);
+        json_decref(settled);
+    }
+    json_decref(undoing);
+    json_decref(before);
+}
+
+/* A letter stops or restarts the first or second programme, and a capital does so until a last day.
+ * A digit ends the publication of that step, as its last day or a take-back does. `running` has the
+ * letters of those that then run, and a "!" if staff are told of something that was left undone. */
+struct story {
+    const char *steps, *running;
+};
+
+static void play(const char *const keys[2], const json_t *original, struct story story)
+{
+    struct publication_row all[ROWS_MAX] = {0};
+    struct publication_rows rows = {all, 0};
+    const char *what = arena_printf(&arena, "%s, %s: %s", keys[0], keys[1], story.steps);
+    bool needs_attention = false;
+    /* A programme that restarts during the other's pause may swap places with it in a list. */
+    bool may_reorder = str_starts(story.steps, "aBA");
+    for (const char *step = story.steps; *step != '\0'; step++) {
+        struct publication_row *row = isdigit(*step) ? &all[*step - '0'] : &all[rows.n++];
+        if (!isdigit(*step)) {
+            const char *key = keys[tolower(*step) - 'a'];
+            struct installer installer = begin(content);
+            struct addition change =
+                runs(key) ? stopping_stop(&installer, key, "Li") : stopping_start(&installer, key);
+            *row = (struct publication_row){
+                .id = {(char)('0' + rows.n)},
+                .station = "demo",
+                .state = PUBLICATION_PLANNED,
+                .ends_at = isupper(*step) ? TEST_NOW + DAY_S : 0,
+                .edits = edits_between(mechanisms, content, change.content)};
+            addition_fini(&change);
+        }
+        turn_row(row, rows);
+        needs_attention = needs_attention || json_array_size(row->leftovers) > 0;
+        if (isdigit(*step)) {
+            check_as_if_stopped(original, may_reorder, what);
+        }
+    }
+    const char *running = arena_printf(&arena, "%s%s%s", runs(keys[0]) ? "a" : "",
+                                       runs(keys[1]) ? "b" : "", needs_attention ? "!" : "");
+    if (!str_equal(running, story.running)) {
+        check_fail("%s ends with '%s' instead of '%s'", what, running, story.running);
+    }
+    for (size_t i = 0; i < 2; i++) {
+        if (!runs(keys[i])) {
+            (void)turn(START, keys[i]);
+        }
+    }
+    check_as_if_stopped(original, may_reorder, arena_printf(&arena, "%s, restarted", what));
+    for (size_t i = 0; i < rows.n; i++) {
+        json_decref(all[i].edits);
+        json_decref(all[i].leftovers);
+    }
+    json_decref(content);
+    content = json_copy((json_t *)original);
+    read_examples();
+}
+
+static void check_pauses(const char *first, const char *second, bool is_all)
+{
+    static const struct story stories[] = {
+        {"Ab0", "a"},   {"abAb2", "b"}, {"AB01", "ab"},  {"AB10", "ab"}, {"ab01", "ab"},
+        {"ABbb0", "a"}, {"abAB23", ""}, {"abAB32", ""},  {"Ab0ab", "b"}, {"AbB02", "a"},
+        {"AbB20", "a"}, {"AB0a1", "b"}, {"abaB2", "b"}, {"aBA21", "b"}, {"aBA12", "b"}};
+    json_t *original = json_copy(content);
+    for (size_t i = 0; i < (is_all ? sizeof stories / sizeof *stories : 2); i++) {
+        play((const char *const[]){first, second}, original, stories[i]);
+    }
+    json_decref(original);
+    reset();
+}
+
+/* Stops all programmes of a section except two. */
+static void check_last_two(const char *section, bool is_all)
+{
+    const char *keys[2] = {NULL, NULL};
+    struct installer installer = begin(demo);
+    struct installed_list list = installed_list(&installer);
+    for (const struct installed *row = list.all + list.len; row-- > list.all;) {
+        if (!str_starts(row->key, section) || !stopping_is_possible(demo, row)) {
+            continue;
+        }
+        if (keys[1] == NULL) {
+            keys[keys[0] != NULL] = arena_strdup(&arena, row->key);
+        } else if (runs(row->key)) {
+            (void)turn(STOP, row->key);
+        }
+    }
+    CHECK(keys[1] != NULL);
+    check_pauses(keys[0], keys[1], is_all);
+}
+
+static void test_pauses_of_programmes_that_share(bool is_all)
+{
+    static const char *const sections[] = {"lendables.", "amenities.", "rooms.",
+                                           "supplies.",  "teams.",     "gifts."};
+    for (size_t i = 0; i < (is_all ? sizeof sections / sizeof *sections : 1); i++) {
+        check_last_two(sections[i], is_all);
+    }
+    json_t *target = json_pack("{ss s[{ss} {ss}]}", "target", "services", "holds", "room",
+                               "meeting", "room", "parlour");
+    CHECK(
+        copy_set(content, &(struct thing){"menu", "demo-resident", "policy", KEY_TARGET}, target));
+    json_decref(target);
+    check_pauses("rooms.meeting", "rooms.parlour", is_all);
+
+    /* The tea needs the riders' home screen, and the later decision about that one holds. */
+    const char *const needing[] = {"gifts.ginger-tea", "menus.demo-rider"};
+    play(needing, demo, (struct story){"Ab0", "!"});
+    play(needing, demo, (struct story){"bBa1", "ab!"});
+}
+
 static void test_a_damaged_record_loses_nothing(void)
 {
     (void)turn(STOP, "series.clay-time");
@@ -315,6 +503,7 @@ int main(int argc, char **argv)
     test_a_poster_goes_with_its_activity();
     test_edits_before_a_dated_stop_return(false);
     test_edits_before_a_dated_stop_return(true);
+    test_pauses_of_programmes_that_share(is_all);
     test_a_damaged_record_loses_nothing();
     json_decref(content);
     json_decref(demo);

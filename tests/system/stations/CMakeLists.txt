@@ -25,7 +25,7 @@ set_tests_properties(counter_setup_kinds PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YI
 yizhan_extra_tests(counter_setup_kinds)
 yizhan_test_seconds(60 counter_setup_kinds)
 
-foreach(part RestStop Growing Others OpenWork InBrowser)
+foreach(part RestStop Growing Returning Others OpenWork InBrowser)
   string(TOLOWER stations_programmes_${part} name)
   add_test(NAME ${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_programmes.py ${part}
@@ -33,7 +33,7 @@ foreach(part RestStop Growing Others OpenWork InBrowser)
   set_tests_properties(${name} PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
   yizhan_test_seconds(20 ${name})
 endforeach()
-yizhan_long_tests(stations_programmes_openwork)
+yizhan_long_tests(stations_programmes_openwork stations_programmes_returning)
 yizhan_extra_tests(stations_programmes_growing stations_programmes_inbrowser
   stations_programmes_others stations_programmes_reststop)
 

@@ -149,8 +149,8 @@ class Growing(StationTest):
         self.start(sharing)
         menu = f"menu/{self.own.id}-resident"
         tiles = self.read_objects()[menu]
-        self.publish_until_tomorrow(f"programmes/{paused}/stop", "stop")
         self.publish_until_tomorrow(f"programmes/{sharing}/stop", "stop")
+        self.publish_until_tomorrow(f"programmes/{paused}/stop", "stop")
         expect(self.open("content"), "“雨伞”已排好1月14日起开办")
         self.start(paused)
         self.stop(paused)
@@ -194,6 +194,32 @@ class Growing(StationTest):
         pass_the_last_day()
         self.assertEqual(self.read_objects(), expected)
         self.own.hub.ctl("rebuild")
+
+
+class Returning(StationTest):
+    wakes = True
+
+    def test_a_programme_returns_with_what_a_later_stop_has_removed(self):
+        self.begin(stations.CENTRE)
+        self.start("lendables.pumps")
+        self.kiosk = self.own.start_kiosk()
+        tiles, both = self.kiosk.settled().ids("menu."), self.read_objects()
+        self.stop("lendables.umbrellas")
+        expected = self.read_objects()
+        self.start("lendables.umbrellas")
+
+        first = self.stop("lendables.pumps")
+        second = self.stop("lendables.umbrellas")
+        self.kiosk.wait(lambda tree: "menu.lend" not in tree.ids("menu."), "the tile to go")
+        self.manager.take_back(first)
+        self.assertEqual(self.read_objects(), expected)
+        self.wait_for_tiles(tiles)
+        self.manager.take_back(second)
+        self.assertEqual(self.read_objects(), both)
+        self.assertEqual(self.hub.rows("SELECT op FROM publication WHERE left_out > 0"), [])
+        self.assertEqual(self.hub.rows("SELECT key FROM meta WHERE key LIKE 'completion%'"), [])
+        self.hub.ctl("rebuild")
+        self.assertEqual(self.read_objects(), both)
 
 
 class Others(StationTest):

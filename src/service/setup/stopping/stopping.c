@@ -259,10 +259,10 @@ static json_t *find_grown(const json_t *restored, const json_t *full)
     return grown;
 }
 
-static struct addition make_change(const struct installer *now, const char *key, const char *by)
+static struct addition make_change(const struct installer *now, struct installed_list earlier,
+                                   const char *key, const char *by)
 {
-    struct change change = {.before = now->content, .key = key, .by = by};
-    change.earlier = installed_list(now);
+    struct change change = {.before = now->content, .earlier = earlier, .key = key, .by = by};
     const struct installed *row = installed_find(change.earlier, key);
     const struct programme *programme = examples_find_programme(now->examples, key);
     json_t *restored = json_copy((json_t *)now->content);
@@ -287,10 +287,19 @@ static struct addition make_change(const struct installer *now, const char *key,
 
 struct addition stopping_stop(const struct installer *now, const char *key, const char *by)
 {
-    return make_change(now, key, by);
+    return make_change(now, installed_list(now), key, by);
 }
 
 struct addition stopping_start(const struct installer *now, const char *key)
 {
-    return make_change(now, key, NULL);
+    return make_change(now, installed_list(now), key, NULL);
+}
+
+struct addition stopping_switch(const struct installer *now, const char *key, const char *by)
+{
+    struct installed_list list = installed_list(now);
+    for (size_t i = 0; i < list.len; i++) {
+        list.all[i].is_stopped |= json_object_get(list.all[i].origin, "stopped") != NULL;
+    }
+    return make_change(now, list, key, by);
 }

@@ -1,0 +1,119 @@
+#include "service/setup/stopping/resettle.h"
+
+#include "base/str.h"
+#include "features/publishing/completion.h"
+#include "features/publishing/kept_follow.h"
+#include "service/setup/stopping/stopping.h"
+
+#define LOG_MODULE "setup"
+#include "base/log.h"
+
+static bool is_stopped(const json_t *content, const char *name)
+{
+    return json_object_get(json_object_get(content, name), "stopped") != NULL;
+}
+
+/* Returns whether `changed` stops or starts a programme that the end has left as it was. */
+static bool overrules(const json_t *ended, const json_t *content, const json_t *changed)
+{
+    const char *name;
+    json_t *record, *records = origin_gather(changed);
+    bool does = false;
+    json_object_foreach(records, name, record)
+    {
+        does = does || (is_stopped(changed, name) != is_stopped(content, name) &&
+                        is_stopped(changed, name) != is_stopped(ended, name));
+    }
+    json_decref(records);
+    return does;
+}
+
+/* Stops the record's programme, or starts it if `by` is NULL. The caller owns the result. */
+static json_t *switch_programme(const struct installer *ended, const json_t *content,
+                                const json_t *record, const char *by)
+{
+    struct installer installer;
+    installer_begin(&installer, ended->examples, ended->station, content);
+    struct addition change = stopping_switch(&installer, json_word(record, "programme"), by);
+    json_t *changed = json_incref(change.content);
+    addition_fini(&change);
+    return changed;
+}
+
+json_t *resettle_content(const struct installer *ended, const json_t *undoing)
+{
+    json_t *content = json_copy((json_t *)ended->content), *record;
+    completion_apply(content, undoing);
+    json_t *records = origin_gather(content);
+    const char *name;
+    json_object_foreach(records, name, record)
+    {
+        bool stops = is_stopped(ended->content, name);
+        if (stops == is_stopped(content, name)) {
+            continue;
+        }
+        const char *by =
+            json_word(stops ? json_object_get(ended->content, name) : record, "stopped_by");
+        json_t *changed = switch_programme(ended, content, record, stops ? by : NULL);
+        if (overrules(ended->content, content, changed)) {
+            json_decref(changed);
+            changed = switch_programme(ended, content, record, stops ? NULL : by);
+        }
+        json_decref(content);
+        content = changed;
+    }
+    json_decref(records);
+    return content;
+}
+
+/* ---- the timer ---- */
+
+static void complete(struct examples *examples, const struct due_row *due, const json_t *request,
+                     instant now)
+{
+    struct store *store = examples->store;
+    struct installer ended;
+    const char *station = json_word(request, "station");
+    const json_t *undoing = json_object_get(request, "undoing");
+    json_t *content = publication_read_content(store, station), *before = json_copy(content);
+    installer_begin(&ended, examples, station, content);
+    json_t *settled = resettle_content(&ended, undoing);
+
+    /* As with any stop, the kept pieces leave out the changes that have a last day. */
+    completion_apply(before, undoing);
+    struct publication_rows others = publication_rows_current(store, station);
+    struct publication_row row = {.edits = edits_between(examples->features, before, settled)};
+    (void)str_copy(row.station, sizeof row.station, station);
+    kept_follow(&row, others, before, settled);
+
+    struct content_problems problems = edits_check(examples->features, settled, row.edits,
+                                                   examples->today, LANG_EN, examples->arena);
+    problems = edits_excuse_planned(problems, settled, store_catalogue_locked(store));
+    if (problems.errors == 0) {
+        completion_submit(store, due, station, content, settled, now);
+    } else {
+        LOG_WARN("the end of publication %s could not be completed: %s/%s: %s", due->key,
+                 problems.all[0].kind, problems.all[0].id, problems.all[0].text);
+    }
+    publication_rows_fini(&others);
+    json_decref(row.edits);
+    json_decref(settled);
+    json_decref(before);
+    json_decref(content);
+}
+
+static void run_due(struct store *store, const struct due_row *due, instant now)
+{
+    struct arena arena = {0};
+    struct examples examples;
+    json_t *request = completion_take_request(store, due->key);
+    if (request != NULL &&
+        examples_read(store, day_of_instant(now), LANG_ZH, &arena, &examples) == OK) {
+        complete(&examples, due, request, now);
+    }
+    json_decref(request);
+    arena_fini(&arena);
+}
+
+static const struct due_kind due[] = {{DUE_COMPLETION, run_due, due_run_by}, {0}};
+const struct mechanism mechanism_resettle = {.due = due};
