@@ -45,8 +45,8 @@ static bool is_to_undo(const struct edit *undo, const json_t *holders)
     char name[THING_NAME_SIZE];
     enum content_kind kind = thing_kind(&undo->thing);
     thing_name(&undo->thing, name);
-    bool has_returned =
-        (kind == CONTENT_SERIES || kind == CONTENT_ROOM) && edit_is_whole(undo) && undo->now == NULL;
+    bool has_returned = (kind == CONTENT_SERIES || kind == CONTENT_ROOM) && edit_is_whole(undo) &&
+                        undo->now == NULL;
     return kind == CONTENT_ORIGIN || str_equal(undo->thing.key, "declines") ||
            (json_object_get(holders, name) != NULL && !has_returned);
 }
@@ -104,7 +104,8 @@ void completion_request(struct store *store, const struct publication_row *row,
 
 json_t *completion_take_request(struct store *store, const char *id)
 {
-    struct query *query = db_query(store->db, "SELECT value FROM meta WHERE key = " REQUEST_KEY, "s", id);
+    struct query *query =
+        db_query(store->db, "SELECT value FROM meta WHERE key = " REQUEST_KEY, "s", id);
     json_t *request = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
     query_end(query);
     db_run(store->db, "DELETE FROM meta WHERE key = " REQUEST_KEY, "s", id);

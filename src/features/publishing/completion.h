@@ -29,8 +29,8 @@ void completion_request(struct store *store, const struct publication_row *row,
 json_t *completion_take_request(struct store *store, const char *id);
 /* Sets each thing as its edit has it now. */
 void completion_apply(json_t *copy, const json_t *edits);
-/* The op's `edits` have made `after`. Leaves the row only the leftovers that staff can still act on:
- * a tile that has no room, and a programme that could not return or stop. */
+/* The op's `edits` have made `after`. Leaves the row only the leftovers that staff can still act
+ * on: a tile that has no room, and a programme that could not return or stop. */
 void completion_update_leftovers(struct publication_row *row, const json_t *edits,
                                  const json_t *after);
 /* Submits the op that makes `settled` of the station's `content`. */

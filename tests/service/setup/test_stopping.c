@@ -293,7 +293,8 @@ static bool is_reordered(const json_t *a, const json_t *b)
 {
     const char *key;
     json_t *value;
-    bool is = json_array_size(a) == json_array_size(b) && json_object_size(a) == json_object_size(b);
+    bool is =
+        json_array_size(a) == json_array_size(b) && json_object_size(a) == json_object_size(b);
     for (size_t i = 0; is && i < json_array_size(a); i++) {
         is = false;
         for (size_t k = 0; !is && k < json_array_size(b); k++) {
@@ -379,12 +380,12 @@ static void play(const char *const keys[2], const json_t *original, struct story
             struct installer installer = begin(content);
             struct addition change =
                 runs(key) ? stopping_stop(&installer, key, "Li") : stopping_start(&installer, key);
-            *row = (struct publication_row){
-                .id = {(char)('0' + rows.n)},
-                .station = "demo",
-                .state = PUBLICATION_PLANNED,
-                .ends_at = isupper(*step) ? TEST_NOW + DAY_S : 0,
-                .edits = edits_between(mechanisms, content, change.content)};
+            *row = (struct publication_row){.id = {(char)('0' + rows.n)},
+                                            .station = "demo",
+                                            .state = PUBLICATION_PLANNED,
+                                            .ends_at = isupper(*step) ? TEST_NOW + DAY_S : 0,
+                                            .edits =
+                                                edits_between(mechanisms, content, change.content)};
             addition_fini(&change);
         }
         turn_row(row, rows);
@@ -416,8 +417,8 @@ static void play(const char *const keys[2], const json_t *original, struct story
 static void check_pauses(const char *first, const char *second, bool is_all)
 {
     static const struct story stories[] = {
-        {"Ab0", "a"},   {"abAb2", "b"}, {"AB01", "ab"},  {"AB10", "ab"}, {"ab01", "ab"},
-        {"ABbb0", "a"}, {"abAB23", ""}, {"abAB32", ""},  {"Ab0ab", "b"}, {"AbB02", "a"},
+        {"Ab0", "a"},   {"abAb2", "b"}, {"AB01", "ab"}, {"AB10", "ab"}, {"ab01", "ab"},
+        {"ABbb0", "a"}, {"abAB23", ""}, {"abAB32", ""}, {"Ab0ab", "b"}, {"AbB02", "a"},
         {"AbB20", "a"}, {"AB0a1", "b"}, {"abaB2", "b"}, {"aBA21", "b"}, {"aBA12", "b"}};
     json_t *original = json_copy(content);
     for (size_t i = 0; i < (is_all ? sizeof stories / sizeof *stories : 2); i++) {

@@ -20,8 +20,8 @@ struct addition stopping_stop(const struct installer *now, const char *key, cons
 /* Restarts a stopped programme, or else adds the one on offer. The stopped programmes that it needs
  * restart with it. The examples are left as installer_take leaves them. */
 struct addition stopping_start(const struct installer *now, const char *key);
-/* Stops the programme, or starts it if `by` is NULL. Here a programme counts as stopped whenever its
- * record says so, even if some of its objects are back already. */
+/* Stops the programme, or starts it if `by` is NULL. Here a programme counts as stopped whenever
+ * its record says so, even if some of its objects are back already. */
 struct addition stopping_switch(const struct installer *now, const char *key, const char *by);
 
 #endif
