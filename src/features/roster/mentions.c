@@ -193,14 +193,18 @@ static void find_grid(struct finder *finder, const struct grid *grid)
     if (!is_asked_for(finder, grid->station)) {
         return;
     }
-    bool is_stale = departed_has_left_grid(&finder->staff, finder->member, grid);
-    if (departed_is_in_grid(&finder->staff, finder->member, grid)) {
+    bool is_named = departed_is_in_grid(&finder->staff, finder->member, grid);
+    bool is_alone = member_has_grid(finder->member, grid->id) && !has_other_officer(finder, grid);
+    /* This goes through all accounts, so it is asked only for a grid that has a mention. */
+    bool is_stale =
+        (is_named || is_alone) && departed_has_left_grid(&finder->staff, finder->member, grid);
+    if (is_named) {
         add(finder, MENTION_GRID, is_stale,
             SAY(finder, MSG_MENTION_GRID, name, text_in(grid->written.steward, search->lang)),
             editor_path(finder, CONTENT_GRID, grid->id, grid->station));
         compare_phone(finder, grid->station, grid->written.phone, is_stale);
     }
-    if (member_has_grid(finder->member, grid->id) && !has_other_officer(finder, grid)) {
+    if (is_alone) {
         add(finder, MENTION_OFFICER, is_stale, SAY(finder, MSG_MENTION_OFFICER, name),
             arena_printf(search->arena, "/admin?station=%s#colleagues", grid->station));
     }

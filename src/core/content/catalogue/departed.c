@@ -120,8 +120,8 @@ static void replace_in_grid(const struct catalogue *catalogue, const struct coll
     const struct station *station = catalogue_find_station(catalogue, grid->station);
     bool is_vacant = false;
     for (size_t i = 0; station != NULL && !is_vacant && i < staff->len; i++) {
-        is_vacant = departed_has_left_grid(staff, &staff->all[i], grid) &&
-                    departed_is_in_grid(staff, &staff->all[i], grid);
+        is_vacant = !staff->all[i].is_active && departed_is_in_grid(staff, &staff->all[i], grid) &&
+                    departed_has_left_grid(staff, &staff->all[i], grid);
     }
     grid->steward = is_vacant || (station != NULL && text_is_empty(grid->written.steward))
                         ? station->name
