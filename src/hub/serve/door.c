@@ -18,6 +18,7 @@
 #include "hub/web/drafts/draft_forms.h"
 #include "hub/web/preview/drawing.h"
 #include "hub/web/shell/html.h"
+#include "lib/db/db.h"
 
 #define LOG_MODULE "door"
 #include "base/log.h"
@@ -528,6 +529,9 @@ static void run_ask(struct reader_job *step, struct store *reader)
     struct counter_answer answer;
     int64_t outages = store_outages(reader);
     store_hold(reader);
+    if (asked_is_refresh(&caller->asked)) {
+        db_reuse_results(store_db(reader));
+    }
     crash_set_place((struct crash_place){.name = COUNTER_ROOT "*"});
     enum counter_next next = ask(caller, reader, &arena, &answer);
     caller->place = crash_get_place();

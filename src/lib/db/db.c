@@ -250,6 +250,13 @@ bool db_in_transaction(const struct db *db)
     return db->engine->in_transaction(db);
 }
 
+void db_reuse_results(struct db *db)
+{
+    if (db->engine->reuse_results != NULL) {
+        db->engine->reuse_results(db);
+    }
+}
+
 bool db_log_is_long(struct db *db)
 {
     return db->engine->log_is_long != NULL && db->engine->log_is_long(db);

@@ -82,6 +82,10 @@ int64_t db_data_version(struct db *db);
 /* Rows that this connection changed since it was opened; rises. */
 int64_t db_own_changes(struct db *db);
 bool db_in_transaction(const struct db *db);
+/* Call it as a read-only connection begins a transaction. Its queries may then be answered with the
+ * rows of earlier such transactions, if nothing has been committed since. A connection to
+ * PostgreSQL has a cache of its own, and ignores this. */
+void db_reuse_results(struct db *db);
 /* Whether SQLite's log has outgrown its usual size, because the connection that moves it made no
  * commit of late, or another one reads for long. A server looks after its own log. */
 bool db_log_is_long(struct db *db);

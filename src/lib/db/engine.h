@@ -39,6 +39,7 @@ struct db_engine {
     void (*await)(struct db *db); /* the results of the statements that were started */
     bool (*log_is_long)(struct db *db);
     bool (*empty_log)(struct db *db);
+    void (*reuse_results)(struct db *db);
     /* For lib/db/rehearsal.h. */
     bool (*takes_sets)(const struct db *db);
     bool (*run_sets)(struct db *db);

@@ -12,6 +12,7 @@
 #include "lib/db/engine.h"
 #include "lib/sqlite/checkpoint.h"
 #include "lib/sqlite/checksum.h"
+#include "lib/sqlite/results.h"
 
 #define LOG_MODULE "db"
 #include "base/log.h"
@@ -26,6 +27,15 @@ struct sqlite {
     void *damage_ctx;
     void (*trace)(void *ctx, const char *sql, const char *expanded);
     void *trace_ctx;
+    uint64_t prepared;       /* counts the statements */
+    struct results *results; /* NULL until they are first reused */
+    bool reuses_results;
+};
+
+struct statement {
+    sqlite3_stmt *stmt;
+    uint64_t number;
+    struct results_cursor cursor;
 };
 
 static const struct db_engine engine;
@@ -275,6 +285,10 @@ static void close_file(struct db *db)
     int code = sqlite3_close(db_handle(db));
     assert(code == SQLITE_OK);
     checksum_vfs_destroy(sqlite_of(db)->checksums);
+    if (sqlite_of(db)->results != NULL) {
+        results_fini(sqlite_of(db)->results);
+        free(sqlite_of(db)->results);
+    }
     free(db);
 }
 
@@ -288,35 +302,54 @@ static void *prepare(struct db *db, const char *sql)
         return NULL;
     }
     assert(tail == NULL || strspn(tail, " \n;") == strlen(tail));
-    return stmt;
+    struct statement *statement = xalloc(sizeof *statement);
+    *statement = (struct statement){.stmt = stmt, .number = ++sqlite_of(db)->prepared};
+    return statement;
+}
+
+static struct statement *statement_of(const struct query *query)
+{
+    return query->statement;
 }
 
 static void finalize(struct query *query)
 {
-    sqlite3_finalize(query->statement);
+    sqlite3_finalize(statement_of(query)->stmt);
+    free(query->statement);
 }
 
 static void bind(struct query *query, const struct db_value *values, int n, enum db_rows rows)
 {
-    (void)rows;
-    assert(sqlite3_bind_parameter_count(query->statement) == n);
+    struct sqlite *self = sqlite_of(query->db);
+    struct statement *statement = statement_of(query);
+    sqlite3_stmt *stmt = statement->stmt;
+    assert(sqlite3_bind_parameter_count(stmt) == n);
     for (int i = 0; i < n; i++) {
         const struct db_value *value = &values[i];
         if (value->is_null) {
-            sqlite3_bind_null(query->statement, i + 1);
+            sqlite3_bind_null(stmt, i + 1);
         } else if (value->type == 'i') {
-            sqlite3_bind_int64(query->statement, i + 1, value->number);
+            sqlite3_bind_int64(stmt, i + 1, value->number);
         } else if (value->type == 's') {
-            sqlite3_bind_text(query->statement, i + 1, value->bytes, -1, SQLITE_STATIC);
+            sqlite3_bind_text(stmt, i + 1, value->bytes, -1, SQLITE_STATIC);
         } else {
-            sqlite3_bind_blob64(query->statement, i + 1, value->bytes, value->len, SQLITE_STATIC);
+            sqlite3_bind_blob64(stmt, i + 1, value->bytes, value->len, SQLITE_STATIC);
         }
     }
+    /* An error can end the transaction too. */
+    self->reuses_results =
+        self->reuses_results && rows != DB_ROWS_NONE && sqlite3_get_autocommit(self->handle) == 0;
+    statement->cursor = self->reuses_results && rows == DB_ROWS_ALL
+                            ? results_open(self->results, statement->number, values, n)
+                            : (struct results_cursor){0};
 }
 
 static bool step(struct query *query)
 {
-    int code = sqlite3_step(query->statement);
+    struct statement *statement = statement_of(query);
+    int code = statement->cursor.result != NULL ? results_step(sqlite_of(query->db)->results,
+                                                               &statement->cursor, statement->stmt)
+                                                : sqlite3_step(statement->stmt);
     if (code != SQLITE_ROW && code != SQLITE_DONE) {
         fail(query->db, query->sql);
     }
@@ -325,34 +358,54 @@ static bool step(struct query *query)
 
 static void reset(struct query *query)
 {
-    sqlite3_reset(query->statement);
+    sqlite3_reset(statement_of(query)->stmt);
+    statement_of(query)->cursor = (struct results_cursor){0};
+}
+
+/* Returns the column's value if the row is a kept one, and otherwise NULL. */
+static sqlite3_value *find_kept(const struct query *query, int column)
+{
+    const struct statement *statement = statement_of(query);
+    return statement->cursor.row != NULL && column < sqlite3_column_count(statement->stmt)
+               ? statement->cursor.row[column]
+               : NULL;
 }
 
 static int64_t column_int(struct query *query, int column)
 {
-    return sqlite3_column_int64(query->statement, column);
+    sqlite3_value *kept = find_kept(query, column);
+    return kept != NULL ? sqlite3_value_int64(kept)
+                        : sqlite3_column_int64(statement_of(query)->stmt, column);
 }
 
 static const char *column_text(struct query *query, int column)
 {
-    const unsigned char *text = sqlite3_column_text(query->statement, column);
+    sqlite3_value *kept = find_kept(query, column);
+    const unsigned char *text = kept != NULL
+                                    ? sqlite3_value_text(kept)
+                                    : sqlite3_column_text(statement_of(query)->stmt, column);
     return text != NULL ? (const char *)text : "";
 }
 
 static const void *column_blob(struct query *query, int column, size_t *len)
 {
-    const void *blob = sqlite3_column_blob(query->statement, column);
-    *len = (size_t)sqlite3_column_bytes(query->statement, column);
+    sqlite3_value *kept = find_kept(query, column);
+    sqlite3_stmt *stmt = statement_of(query)->stmt;
+    const void *blob = kept != NULL ? sqlite3_value_blob(kept) : sqlite3_column_blob(stmt, column);
+    *len = (size_t)(kept != NULL ? sqlite3_value_bytes(kept) : sqlite3_column_bytes(stmt, column));
     return blob;
 }
 
 static bool column_is_null(struct query *query, int column)
 {
-    return sqlite3_column_type(query->statement, column) == SQLITE_NULL;
+    sqlite3_value *kept = find_kept(query, column);
+    return (kept != NULL ? sqlite3_value_type(kept)
+                         : sqlite3_column_type(statement_of(query)->stmt, column)) == SQLITE_NULL;
 }
 
 static void script(struct db *db, const char *sql)
 {
+    sqlite_of(db)->reuses_results = false;
     if (sqlite3_exec(db_handle(db), sql, NULL, NULL, NULL) != SQLITE_OK) {
         fail(db, sql);
     }
@@ -376,6 +429,20 @@ static int64_t own_changes(struct db *db)
 static bool in_transaction(const struct db *db)
 {
     return sqlite3_get_autocommit(sqlite_of(db)->handle) == 0;
+}
+
+/* Reading the version begins the snapshot, so the version is that of every later query's rows. */
+static void reuse_results(struct db *db)
+{
+    struct sqlite *self = sqlite_of(db);
+    int64_t errors = db->errors;
+    self->reuses_results = false;
+    if (!in_transaction(db) || sqlite3_db_readonly(self->handle, "main") != 1) {
+        return;
+    }
+    self->results = self->results != NULL ? self->results : xalloc(sizeof *self->results);
+    results_set_version(self->results, data_version(db) + own_changes(db));
+    self->reuses_results = db->errors == errors;
 }
 
 static bool log_is_long(struct db *db)
@@ -460,4 +527,5 @@ static const struct db_engine engine = {
     .close = close_file,
     .log_is_long = log_is_long,
     .empty_log = empty_log,
+    .reuse_results = reuse_results,
 };

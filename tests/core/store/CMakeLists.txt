@@ -1,4 +1,4 @@
-foreach(subject checkpoint clocks disputes feed files growth journal ops repair stations time timers)
+foreach(subject checkpoint clocks disputes feed files growth journal ops repair results stations time timers)
   yizhan_test(test_${subject} SOURCES test_${subject}.c LINKS store_fixture)
 endforeach()
 
