@@ -34,6 +34,8 @@ struct judged_content {
     struct json_t *before, *after; /* a copy, and the sound one that the edits make of it */
 };
 
+enum { UNTOLD_MEMOS = 127 };
+
 struct store {
     struct db *db;
     enum store_role role;
@@ -70,7 +72,8 @@ struct store {
      * what ends that. */
     void *traits;
     void (*traits_fini)(void *traits);
-    struct untold_memo *untold;      /* one allocation of service/staff_api/untold.c, or NULL */
+    /* Each is one allocation of service/staff_api/untold_count.c, or NULL. */
+    struct untold_memo *untold[UNTOLD_MEMOS];
     struct parsed_rows *shared_rows; /* may be NULL */
 };
 

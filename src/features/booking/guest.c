@@ -440,6 +440,15 @@ size_t guest_keep_untold(struct store *store, const struct member *member,
     return keep_due(rows, kept, false);
 }
 
+size_t guest_count_people(const struct concerned_row *rows, size_t n)
+{
+    size_t people = 0;
+    for (size_t i = 0; i < n; i++) {
+        people += i == 0 || rows[i].person != rows[i - 1].person;
+    }
+    return people;
+}
+
 /* ---- telling ---- */
 
 static bool is_result(const char *word)

@@ -91,6 +91,8 @@ void guest_prepare_rights(struct store *store, struct concerned_row *rows, size_
 /* Keeps the rows that are on this member's list, and returns their number. NULL may see all. */
 size_t guest_keep_untold(struct store *store, const struct member *member,
                          struct concerned_row *rows, size_t n);
+/* Returns the number of people who have these rows. */
+size_t guest_count_people(const struct concerned_row *rows, size_t n);
 /* Whether one result of a call counts for both. An offer of a place needs an answer of its own. */
 bool guest_is_same_call(const struct concerned_row *a, const struct concerned_row *b);
 /* A `max` that is large enough for a list of guests to be whole. */

@@ -138,3 +138,19 @@ bool news_since(struct store *store, const char *station, int64_t after)
     query_end(op);
     return is_news;
 }
+
+bool news_may_change_tickets(struct store *store, int64_t after)
+{
+    bool may = news_last(store) - after > NEWS_LOOKED_AT_MAX;
+    (void)store_catalogue(store); /* Loading it must not interrupt the query. */
+    struct query *op = may ? NULL
+                           : db_query(store->db,
+                                      "SELECT o.kind FROM op o WHERE o.n > ?1 AND NOT EXISTS"
+                                      " (SELECT 1 FROM ticket t WHERE t.op = o.n)",
+                                      "i", after);
+    while (!may && query_next(op)) {
+        may = reach_of(store, query_text(op, 0)) != REACH_NOBODY;
+    }
+    query_end(op);
+    return may;
+}

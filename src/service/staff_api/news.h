@@ -13,5 +13,7 @@ int64_t news_last(struct store *store);
 /* Whether a later op than `after` may concern the station; "" means any station. An op concerns the
  * stations of its kiosk, its ticket, its session and the members whom it names. */
 bool news_since(struct store *store, const char *station, int64_t after);
+/* Whether a later op than `after` may have changed a ticket that existed then. */
+bool news_may_change_tickets(struct store *store, int64_t after);
 
 #endif

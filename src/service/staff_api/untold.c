@@ -5,7 +5,6 @@
 
 #include <jansson.h>
 
-#include "base/hash.h"
 #include "base/str.h"
 #include "core/content/catalogue/own_time.h"
 #include "core/i18n/booking_words.h"
@@ -190,60 +189,6 @@ static size_t list_untold(const struct desk *desk, struct concerned_row **out)
     return guest_keep_untold(desk->store, &desk->member, *out, n);
 }
 
-static size_t count_people(const struct concerned_row *rows, size_t n)
-{
-    size_t people = 0;
-    for (size_t i = 0; i < n; i++) {
-        people += i == 0 || rows[i].person != rows[i - 1].person;
-    }
-    return people;
-}
-
-/* A cache of a station's changed tickets, valid until the data or the minute changes. Every staff
- * page shows their count, and after a change all open pages ask for it at once. */
-struct untold_memo {
-    /* A hash of the station, the minute and the data's version. 0 means that the cached rows must
-     * not be used again. */
-    uint64_t key;
-    size_t n;
-    struct concerned_row rows[];
-};
-
-static const struct untold_memo *recall_rows(const struct desk *desk)
-{
-    struct store *store = desk->store;
-    uint64_t key =
-        hash_word(hash_part(HASH_BEGIN, desk->member.station), (uint64_t)(desk->now / MINUTE_S));
-    /* Nothing is cached during a batch of uncommitted writes. A rollback would undo the writes
-     * without changing the data's version, so the stale rows would still look valid. */
-    key = store->is_in_batch ? 0 : hash_word(key, (uint64_t)store_data_version(store));
-    if (key != 0 && store->untold != NULL && store->untold->key == key) {
-        return store->untold;
-    }
-    struct concerned_row *rows = NULL;
-    int64_t errors = db_errors(store->db);
-    size_t n = guest_changed(store, desk->member.station, desk->now, &rows);
-    guest_prepare_rights(store, rows, n);
-    free(store->untold);
-    store->untold = xalloc(sizeof *store->untold + n * sizeof *rows);
-    store->untold->key = db_errors(store->db) == errors && !arena_budget_is_spent() ? key : 0;
-    store->untold->n = n;
-    memcpy(store->untold->rows, rows, n * sizeof *rows);
-    free(rows);
-    return store->untold;
-}
-
-size_t guests_count_concerned(const struct desk *desk)
-{
-    const struct untold_memo *memo = recall_rows(desk);
-    struct concerned_row *rows = xalloc((memo->n + 1) * sizeof *rows);
-    memcpy(rows, memo->rows, memo->n * sizeof *rows);
-    size_t people =
-        count_people(rows, guest_keep_untold(desk->store, &desk->member, rows, memo->n));
-    free(rows);
-    return people;
-}
-
 static void put_row(const struct desk *desk, const struct concerned_row *row, struct buf *out)
 {
     struct arena arena = {0};
@@ -331,7 +276,7 @@ void untold_put(const struct desk *desk, bool shows_sentences, struct access_sho
         buf_putc(out, '}');
     }
     buf_putc(out, ']');
-    put_int(out, "more", (int64_t)count_people(rows + shown, n - shown));
+    put_int(out, "more", (int64_t)guest_count_people(rows + shown, n - shown));
     put_int(out, "seen_at", desk->now);
     put_text(out, "to",
              desk->member.station[0] != '\0' ? desk->member.station : TOLD_AT_ALL_STATIONS);

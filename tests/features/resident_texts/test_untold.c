@@ -1,4 +1,6 @@
 /* What makes a row on the list of people to tell, at a station without texts. */
+#include <stdlib.h>
+
 #include <jansson.h>
 
 #include "base/str.h"
@@ -6,6 +8,7 @@
 #include "core/store/internal.h"
 #include "core/store/records/heard.h"
 #include "features/booking/concerned.h"
+#include "features/booking/guest.h"
 #include "features/news/showings.h"
 #include "features/resident_texts/stage.h"
 #include "service/staff_api/guests.h"
@@ -208,6 +211,51 @@ static void test_a_month_has_few_rows_a_day(struct stage *s)
     CHECK(rows >= MONTH_DAYS && rows <= 5U * MONTH_DAYS);
 }
 
+static size_t count_anew(struct stage *s, const char *member)
+{
+    struct desk desk = make_desk(s, member);
+    struct concerned_row *rows = NULL;
+    size_t n = guest_changed(s->store, desk.member.station, desk.now, &rows);
+    n = guest_count_people(rows, guest_keep_untold(s->store, &desk.member, rows, n));
+    free(rows);
+    return n;
+}
+
+/* The count keeps a long list across commits. The clock stands still, so no new minute helps it. */
+static void test_a_long_list_is_counted_right_after_each_change(struct stage *s)
+{
+    enum { PEOPLE = 90, MOVES = 6 };
+    const char *tickets[PEOPLE];
+    struct clerk clerk;
+    hire_alone(&s->world, "li", MEMBER_OFFICER, "demo", &clerk);
+    for (int i = 0; i < PEOPLE; i++) {
+        tickets[i] = request(s, "repair", FORMAT("139%08d", i), "");
+        act(s, OP_REPLY, tickets[i], ",\"note\":\"x\"");
+    }
+    s->world.clock.wall += 4L * DAY_S;
+    CHECK_INT(count_rows(s, "wang"), PEOPLE);
+    for (int i = 0; i < 5 * MOVES; i++) {
+        if (i % MOVES == 0) {
+            (void)request(s, "repair", FORMAT("138%08d", i), "");
+        } else if (i % MOVES == 1) {
+            tell_all(s, tickets[i]);
+        } else if (i % MOVES == 2) {
+            act(s, OP_TAKE, tickets[i], "");
+        } else if (i % MOVES == 3) { /* She looks at her ticket, which is no op. */
+            CHECK_INT(store_begin(s->store), OK);
+            heard_record(s->store, tickets[i], TERM_REPLIES, s->world.clock.wall);
+            CHECK_INT(store_commit(s->store), OK);
+        } else if (i % MOVES == 4) {
+            act(s, OP_TRANSFER, tickets[i], ",\"to\":\"li\"");
+        } else {
+            act(s, OP_WITHDRAW, tickets[i], "");
+        }
+        CHECK_INT(count_rows(s, "wang"), count_anew(s, "wang"));
+        CHECK_INT(count_rows(s, "li"), count_anew(s, "li"));
+    }
+    CHECK_INT(count_rows(s, "wang"), PEOPLE - 15);
+}
+
 int main(void)
 {
     void (*const tests[])(struct stage * s) = {test_an_elder_has_one_row_for_four_pieces_of_news,
@@ -215,7 +263,8 @@ int main(void)
                                                test_who_gets_a_row_for_a_reply,
                                                test_a_visit_that_is_off_needs_no_number,
                                                test_haircuts_that_end_earlier_are_no_news,
-                                               test_a_month_has_few_rows_a_day};
+                                               test_a_month_has_few_rows_a_day,
+                                               test_a_long_list_is_counted_right_after_each_change};
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         struct stage stage;
         start(&stage, 0);

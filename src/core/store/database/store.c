@@ -198,7 +198,9 @@ void store_close(struct store *store)
     keys_wipe(store->vault, sizeof *store->vault);
     free(store->vault);
     free(store->heads);
-    free(store->untold);
+    for (size_t i = 0; i < UNTOLD_MEMOS; i++) {
+        free(store->untold[i]);
+    }
     free(store->dirty);
     free(store->path);
     free(store);

@@ -1,5 +1,6 @@
 #include "core/store/records/heard.h"
 
+#include "base/hash.h"
 #include "base/str.h"
 #include "core/store/internal.h"
 
@@ -30,6 +31,25 @@ bool heard_read(struct store *store, const char *ticket, struct heard *out)
     *out = is_there ? heard_take(row, 0) : (struct heard){.news = 0};
     query_end(row);
     return is_there;
+}
+
+uint64_t heard_hash_listed(struct store *store, instant now)
+{
+    uint64_t hash = HASH_BEGIN;
+    struct query *row = db_query(store->db,
+                                 "SELECT h.ticket, h.known, h.truth, h.result, h.shown_at,"
+                                 " h.changed_at, h.since, h.tries, h.tried_at, h.is_relayed"
+                                 " FROM holder_terms h WHERE " HEARD_IS_LISTED,
+                                 "i", now - now % HOUR_S);
+    while (query_next(row)) {
+        uint64_t one = HASH_BEGIN;
+        for (int column = 0; column < 10; column++) {
+            one = column < 4 ? hash_part(one, query_text(row, column))
+                             : hash_word(one, (uint64_t)query_int(row, column));
+        }
+        hash += one; /* The rows come in any order. */
+    }
+    return hash;
 }
 
 unsigned heard_find_news(struct store *store, const char *ticket)

@@ -31,6 +31,8 @@ struct heard {
 struct heard heard_take(struct query *row, int first);
 /* Returns false, and a record without news, if the ticket has none. */
 bool heard_read(struct store *store, const char *ticket, struct heard *out);
+/* Returns a hash that changes with the record of any listed ticket. */
+uint64_t heard_hash_listed(struct store *store, instant now);
 unsigned heard_find_news(struct store *store, const char *ticket);
 /* Appends the members "unread" and "known_at" of a ticket's JSON, where there is such news. */
 void heard_put(struct store *store, const char *ticket, struct buf *out);
