@@ -246,7 +246,7 @@ static void test_a_long_list_is_counted_right_after_each_change(struct stage *s)
             heard_record(s->store, tickets[i], TERM_REPLIES, s->world.clock.wall);
             CHECK_INT(store_commit(s->store), OK);
         } else if (i % MOVES == 4) {
-            act(s, OP_TRANSFER, tickets[i], ",\"to\":\"li\"");
+            act(s, OP_TRANSFER, tickets[i], ",\"note\":\"x\",\"to\":\"li\"");
         } else {
             act(s, OP_WITHDRAW, tickets[i], "");
         }
