@@ -222,12 +222,14 @@ bool care_is_on_duty(const struct catalogue *catalogue, const char *station, con
 bool care_find_taken_report(struct store *store, const char *member, const char *person,
                             instant now, char ticket[TICKET_SIZE])
 {
+    /* Without a condition on the key of the few reports, PostgreSQL would begin with all of the
+     * member's requests. */
     struct query *query =
         db_query(store->db,
                  "SELECT r.ticket, e.at FROM warden_report w JOIN request r ON r.op = w.op"
                  " JOIN ticket_event e ON e.ticket = r.ticket WHERE w.person = ?1 AND w.is_door = 1"
                  " AND r.owner = ?2 AND (" REQUEST_IS_IN_HAND " OR " REQUEST_IS_COMPLETED ")"
-                 " AND e.kind IN('take', 'hand_over')"
+                 " AND w.op > 0 AND e.kind IN('take', 'hand_over')"
                  " ORDER BY e.turn DESC, r.op LIMIT 1",
                  "ss", person, member);
     bool is_found = query_next(query) && now < query_int(query, 1) + DAY_S &&
