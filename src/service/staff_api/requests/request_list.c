@@ -225,15 +225,16 @@ static bool is_back(const struct search *search, int64_t op, int64_t ends)
            (ends == 1 && db_int(search->db, 0, sql, "ii", op, search->reader->now) != 0);
 }
 
-/* The rows of the open requests that are due and to which staff have come as promised, each between
- * two spaces. */
+/* The rows of the open requests that are due by the end of this hour and to which staff have come
+ * as promised, each between two spaces. Without the exact time, pages can share the result. */
 static const char *list_visited(const struct search *search)
 {
+    instant now = search->reader->now;
     struct query *query = db_query(
         search->db,
         "SELECT group_concat(CAST(r.op AS TEXT), ' ') FROM request r INDEXED BY request_listed WHERE" OF_STATION
         " AND " REQUEST_HAS_OPEN_STATE " AND " REQUEST_NEXT_DUE " <= ?2 AND " PROMISED_HAS_COME,
-        "si", search->station, search->reader->now);
+        "si", search->station, now - now % HOUR_S + HOUR_S);
     const char *ops =
         arena_printf(search->reader->arena, " %s ", query_next(query) ? query_text(query, 0) : "");
     query_end(query);
