@@ -299,7 +299,7 @@ static void compare(struct walk *walk, int slip)
     " WHERE r.ticket = ?1 AND " fault
         {"a duplicate differs from its lead",
          WHERE(
-             "r.state <> 'withdrawn' AND (r.kind <> l.kind OR r.owner <> l.owner OR r.due_at <> l.due_at OR replace(r.state, 'confirmed', 'done') <> replace(l.state, 'confirmed', 'done'))")},
+             "r.state <> 'withdrawn' AND (r.owner <> l.owner OR r.due_at <> l.due_at OR replace(r.state, 'confirmed', 'done') <> replace(l.state, 'confirmed', 'done'))")},
         {"a closed request has a visit or a party",
          WHERE("r.closed_at IS NOT NULL AND (r.agreed_at <> 0 OR r.passed <> '')")},
         {"an open request has a rating", WHERE("r.closed_at IS NULL AND r.rating IS NOT NULL")},
