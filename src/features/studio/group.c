@@ -10,6 +10,7 @@
 #include "features/studio/group_choices.h"
 #include "features/studio/home.h"
 #include "features/studio/home_draft.h"
+#include "features/studio/object_batch.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
 

@@ -43,5 +43,9 @@ struct object_sentences objects_try_batch(const struct studio *studio, const jso
 /* Makes the copy one step of the draft. Returns false if there is such a reason. */
 bool objects_put_batch(struct studio *studio, const json_t *after, enum lang lang,
                        struct arena *arena);
+/* Returns `now` without the English of each text whose Chinese alone differs from `was`, so that
+ * screens show the Chinese. English that the draft has changed ahead of its Chinese stays. The
+ * three may be texts, objects or whole copies, or NULL. The caller owns the result. */
+json_t *objects_drop_old_english(const json_t *published, const json_t *was, const json_t *now);
 
 #endif

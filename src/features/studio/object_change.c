@@ -441,6 +441,10 @@ struct object_result objects_try(const struct studio *studio, const struct objec
             place_tiles(&attempt);
         }
         advise(&attempt);
+        if (change->kind == CONTENT_REQUEST &&
+            shared_find_own(studio->copy, studio->station, attempt.thing.id) != NULL) {
+            add_problem(&attempt, CONTENT_WARNING, "", text_get(lang, MSG_SHARED_OWN_STAYS));
+        }
         if (attempt.is_split && attempt.errors == 0) {
             split(&attempt);
         }

@@ -36,11 +36,6 @@ struct object_sentences affected_bookings(const struct studio *studio, enum lang
 
 /* ---- object_advice.c ---- */
 
-/* Returns `now` without the English of each text whose Chinese alone differs from `was`, so that
- * screens show the Chinese. English that the draft has changed ahead of its Chinese stays. The
- * three may be texts, objects or whole copies, or NULL. The caller owns the result. */
-json_t *objects_drop_old_english(const json_t *published, const json_t *was, const json_t *now);
-
 enum { OBJECT_ADVICE_MAX = 20 };
 /* Fills in the warnings about the object as it is in `after`, and returns their number. `earlier`
  * is its version in the draft, its model, or NULL. */

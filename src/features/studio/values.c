@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "features/studio/home_draft.h"
+#include "features/studio/object_batch.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
 

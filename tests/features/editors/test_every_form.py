@@ -238,6 +238,32 @@ class Forms(Centre):
         drafts = self.hub.rows("SELECT edits FROM draft")
         self.assertEqual([UNRELATED in row["edits"] for row in drafts], [True, True])
 
+    def open_after_own_version(self):
+        """Returns the second editor's page of a shared form, of which the first has then published
+        the station's own version."""
+        self.begin()
+        stations.answer_wizard(self.first, stations.POINT)
+        path = "content/request/edit/praise"
+        page = self.open(self.second, path)
+        self.publish(self.first, submit(self.first, self.open(self.first, path), 'id="editor"',
+                                        {"f.line": "甲的介绍", "do": "publish"}))
+        return page
+
+    def test_a_conflict_brings_no_old_english_back(self):
+        page = self.open_after_own_version()
+        page = submit(self.second, page, 'id="editor"', {"f.line": "乙的介绍", "do": "publish"})
+        page = submit(self.second, expect(page, "甲的介绍"), 'id="editor"', {"do": "publish"})
+        self.publish(self.second, page)
+        self.assertEqual([one["line"] for one in read_content(self.hub).values()
+                          if one.get("replaces") == "praise" and one["station"] == self.own.id],
+                         ["乙的介绍"])
+
+    def test_a_change_for_all_stations_says_that_the_own_version_stays(self):
+        page = self.open_after_own_version()
+        page = submit(self.second, page, 'id="editor"',
+                      {"f.who": "乙来办", "f.shared": "1", "do": "publish"})
+        self.assertNotIn('data-part="publish"', text(expect(page, "不会跟着改")))
+
     def test_drafts_stay_with_their_things(self):
         self.begin()
         client, studio = self.first, f"/counter/studio/{self.own.id}/"

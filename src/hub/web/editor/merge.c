@@ -3,6 +3,7 @@
 #include "core/content/diff/describe.h"
 #include "core/content/diff/edit_merge.h"
 #include "features/studio/draft_content.h"
+#include "features/studio/object_batch.h"
 #include "hub/web/editor/sheet.h"
 
 static void refill(struct sheet *sheet, const char *path, const struct rule *rule,
@@ -39,7 +40,10 @@ static bool merge_key(struct sheet *sheet, const char *path, const struct rule *
     struct merge merge = {.rule = MERGE_PREVAIL, .is_for_editor = true};
     json_t *merged =
         edit_merge_value(&merge, &(struct edit){{"", "", "", path}, of.base, of.mine}, of.current);
-    refill(sheet, path, rule, merged);
+    /* After a clash the form no longer knows which Chinese its English was written for. */
+    json_t *shown = objects_drop_old_english(NULL, merge.has_clash ? of.base : NULL, merged);
+    refill(sheet, path, rule, shown);
+    json_decref(shown);
     json_decref(merged);
     return !merge.has_clash && !merge.has_stale_english;
 }

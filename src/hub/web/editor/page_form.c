@@ -388,10 +388,10 @@ static void put_scope(const struct editor_place *place, const struct sheet *shee
     const json_t *content = objects_content(sheet->studio);
     const json_t *name = json_object_get(copy_object(content, "station", sheet->station), "name");
     bool is_shared = values_get(sheet->values, SHARED)[0] != '\0';
-    enum msg line = shared_find_own(content, sheet->station, place->id) != NULL ? MSG_SHARED_HAS_OWN
-                    : shared_is_declined(content, sheet->station, place->id)
-                        ? MSG_SHARED_DECLINED_LINE
-                        : MSG_SHARED_HERE_LINE;
+    enum msg line =
+        shared_find_own(content, sheet->station, place->id) != NULL ? MSG_SHARED_OWN_STAYS
+        : shared_is_declined(content, sheet->station, place->id)    ? MSG_SHARED_DECLINED_LINE
+                                                                    : MSG_SHARED_HERE_LINE;
     html_write(html, "<div class=\"body stack close\">");
     if (objects_may_edit_everywhere(sheet->studio)) {
         html_write(html, "<fieldset><legend>%s</legend><div class=\"choices\">",
