@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "core/content/diff/offer.h"
 #include "features/publishing/leftover.h"
 
 #define REQUEST_KEY "'" DUE_COMPLETION ".' || ?1"
@@ -91,7 +92,8 @@ void completion_request(struct store *store, const struct publication_row *row,
     if (undoing == NULL) {
         return;
     }
-    json_t *request = json_pack("{s:s, s:o}", "station", row->station, "undoing", undoing);
+    json_t *request = json_pack("{s:s, s:o, s:b}", "station", row->station, "undoing", undoing,
+                                "is_taken_back", row->state == PUBLICATION_BACK);
     char *text = json_dumps(request, JSON_COMPACT);
     db_run(store->db,
            "INSERT INTO meta(key, value) VALUES(" REQUEST_KEY ", ?2)"
@@ -136,17 +138,37 @@ static bool has_switch(const json_t *edits, const json_t *after, const struct th
     return does;
 }
 
-void completion_update_leftovers(struct publication_row *row, const json_t *edits,
+/* A tile that leads somewhere stays among the kept pieces only if its home screen is full. */
+static void add_kept_tiles(const struct mechanism *const *features, const json_t *pieces,
+                           const json_t *after, json_t *leftovers)
+{
+    for (size_t i = 0; i < json_array_size(pieces); i++) {
+        json_t *piece = json_loads(json_string_value(json_array_get(pieces, i)), 0, NULL);
+        const json_t *tile = json_object_get(piece, "value");
+        const json_t *menu = json_object_get(after, json_word(piece, "of"));
+        bool is_tile = copy_is_of_kind(json_word(piece, "of"), "menu") && menu != NULL &&
+                       json_array_size(json_object_get(piece, "path")) == 1;
+        json_t *offer = is_tile ? offer_find(features, after, tile) : NULL;
+        const struct thing thing = {"menu", json_word(menu, "id"), json_word(tile, "id"), ""};
+        if (offer != NULL && copy_holder(after, &thing) == NULL) {
+            leftover_add(leftovers, after, &(struct edit){thing, NULL, tile}, LEFTOVER_ERROR);
+        }
+        json_decref(offer);
+        json_decref(piece);
+    }
+}
+
+void completion_update_leftovers(const struct mechanism *const *features,
+                                 struct publication_row *row, const json_t *edits,
                                  const json_t *after)
 {
-    json_t *leftovers = json_array();
-    for (size_t i = 0; i < json_array_size(row->leftovers); i++) {
-        struct edit edit = edit_at(row->leftovers, i);
-        if (leftover_read_reason(row->leftovers, i) == LEFTOVER_ERROR && edit.was == NULL &&
-            edit.thing.item[0] != '\0' && copy_holder(after, &edit.thing) == NULL) {
-            json_array_append(leftovers, json_array_get(row->leftovers, i));
-        }
+    json_t *leftovers = json_array(),
+           *records = copy_list(after, content_kind_word(CONTENT_ORIGIN));
+    for (size_t i = 0; i < json_array_size(records); i++) {
+        add_kept_tiles(features, json_object_get(json_array_get(records, i), "kept"), after,
+                       leftovers);
     }
+    json_decref(records);
     for (size_t i = 0; i < json_array_size(row->edits); i++) {
         struct edit edit = edit_at(row->edits, i);
         if (edit_is_whole(&edit) && has_switch(edits, after, &edit.thing) &&

@@ -24,14 +24,15 @@ json_t *completion_list_undoing(const struct mechanism *const *features, const j
 /* Leaves a request if the row's end needs one. The row still has the revision of its beginning. */
 void completion_request(struct store *store, const struct publication_row *row,
                         const json_t *before, const json_t *after);
-/* Deletes the request and its timer. Returns {"station", "undoing"}, which the caller owns, or NULL
- * if there is no request. */
+/* Deletes the request and its timer. Returns {"station", "undoing", "is_taken_back"}, which the
+ * caller owns, or NULL if there is no request. */
 json_t *completion_take_request(struct store *store, const char *id);
 /* Sets each thing as its edit has it now. */
 void completion_apply(json_t *copy, const json_t *edits);
 /* The op's `edits` have made `after`. Leaves the row only the leftovers that staff can still act
  * on: a tile that has no room, and a programme that could not return or stop. */
-void completion_update_leftovers(struct publication_row *row, const json_t *edits,
+void completion_update_leftovers(const struct mechanism *const *features,
+                                 struct publication_row *row, const json_t *edits,
                                  const json_t *after);
 /* Submits the op that makes `settled` of the station's `content`. */
 void completion_submit(struct store *store, const struct due_row *due, const char *station,

@@ -428,7 +428,8 @@ static void complete_end(struct application *a, const char *id)
     write_copy(a, before, after);
     for (struct publication_row *row = rows.all; row < rows.all + rows.n; row++) {
         if (str_equal(row->station, a->body.station)) {
-            completion_update_leftovers(row, edit_op_member(a, "edits"), after);
+            completion_update_leftovers(a->store->mechanisms, row, edit_op_member(a, "edits"),
+                                        after);
             row->revision = revision;
             publication_row_write(a->store, row);
         }

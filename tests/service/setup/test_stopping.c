@@ -347,10 +347,10 @@ static void turn_row(struct publication_row *row, struct publication_rows rows)
                           : NULL;
     if (undoing != NULL) {
         struct installer ended = begin(content);
-        json_t *settled = resettle_content(&ended, undoing);
+        json_t *settled = resettle_content(&ended, undoing, row->ends_at == 0);
         json_t *edits = edits_between(mechanisms, content, settled);
         completion_apply(content, edits);
-        completion_update_leftovers(row, edits, content);
+        completion_update_leftovers(mechanisms, row, edits, content);
         json_decref(edits);
         json_decref(settled);
     }
@@ -465,6 +465,7 @@ static void test_pauses_of_programmes_that_share(bool is_all)
     /* The tea needs the riders' home screen, and the later decision about that one holds. */
     const char *const needing[] = {"gifts.ginger-tea", "menus.demo-rider"};
     play(needing, demo, (struct story){"Ab0", "!"});
+    play(needing, demo, (struct story){"ab0", "ab"});
     play(needing, demo, (struct story){"bBa1", "ab!"});
 }
 

@@ -5,6 +5,7 @@ With YIZHAN_SHOTS=DIR the browser's test leaves pictures there.
 
 import os
 import pathlib
+import re
 import shutil
 import types
 import unittest
@@ -19,6 +20,7 @@ from pages import SIZES, PageTest
 from system.upgrade.updating import Manager, read_content
 from system.upgrade.users import expect, submit, text
 
+APPOINTMENTS = "requests.appointment"  # The legal advice cannot do without it.
 FACTS = {"series.choir": {"days": "wed", "hours": "10:30-11:30", "where": "东屋"}}
 
 
@@ -43,6 +45,11 @@ class StationTest(MemberTest):
 
     def stop(self, key, says="随时可以再开"):
         return self.publish(expect(self.open(f"programmes/{key}/stop"), says), "stop")
+
+    def publish_until_tomorrow(self, path, form, day=13):
+        submit(self.client, self.open(path), f'class="{form}"')
+        days = self.client.get(f"/counter/studio/{self.own.id}/when/last")
+        self.manager.publish(submit(self.client, days, f'data-part="day.2027-01-{day}"'))
 
     def read_objects(self):
         return {name: {key: value for key, value in body.items() if key != "order"}
@@ -137,11 +144,6 @@ class Growing(StationTest):
         self.manager.edit_form(self.own.id + "-property", {"f.line": "楼里的事"})
         self.assertEqual(text(self.open("content")).count("本站改过</span>"), 1)
 
-    def publish_until_tomorrow(self, path, form, day=13):
-        submit(self.client, self.open(path), f'class="{form}"')
-        days = self.client.get(f"/counter/studio/{self.own.id}/when/last")
-        self.manager.publish(submit(self.client, days, f'data-part="day.2027-01-{day}"'))
-
     def test_later_decisions_outlast_a_last_day(self):
         self.begin(stations.CENTRE)
         paused, tried, kept = "lendables.umbrellas", "services.lend-a-hand", "series.micro-class"
@@ -220,6 +222,69 @@ class Returning(StationTest):
         self.assertEqual(self.hub.rows("SELECT key FROM meta WHERE key LIKE 'completion%'"), [])
         self.hub.ctl("rebuild")
         self.assertEqual(self.read_objects(), both)
+
+    def book(self, series):
+        page = self.open(f"new/book/{self.own.id}-{series}")
+        session = re.findall(r'value="([\w-]+\.\d{4}-[\d-]+)"', text(page))[-1]
+        expect(submit(self.client, page, 'name="phone"',
+                      {"phone": "13900000031", "f.name": "周", "f.session": session}), "约好了")
+
+    def list_states(self):
+        return [row["state"] for row in self.hub.report("booking")]
+
+    def pass_the_last_day(self):
+        self.stage.clocks.pass_s(2 * 24 * 3600)
+        self.client.sign_in(self.own.manager)
+        stage.wait_until(lambda: "已排好" not in text(self.open("content")), "the last day to end")
+
+    def test_no_stop_prevents_a_planned_return(self):
+        self.begin(stations.CENTRE)
+        facts = {"days": "wed", "hours": "9:00-12:00", "where": "东屋", "cost": "免费"}
+        self.start("rooms.meeting", {"f.rooms.meeting." + key: one for key, one in facts.items()})
+        form = self.open(f"content/series/edit/{self.own.id}-micro-class")
+        page = submit(self.client, form, 'id="editor"',
+                      {"f.room": self.own.id + "-meeting", "do": "publish"})
+        if 'data-part="publish"' not in text(page):  # The form has warned of the other place.
+            page = submit(self.client, page, 'id="editor"', {"do": "publish"})
+        self.manager.publish(page)
+        self.book("law-thursday")
+        self.book("micro-class")
+        before = self.read_objects()
+        for paused, needed in (("services.law-advice", APPOINTMENTS),
+                               ("series.micro-class", "rooms.meeting")):
+            opened = self.open(f"programmes/{needed}/stop")
+            self.publish_until_tomorrow(f"programmes/{paused}/stop", "stop")
+            for page in (self.open(f"programmes/{needed}/stop"),
+                         submit(self.client, opened, 'class="stop"')):
+                self.assertNotIn('class="stop"', text(expect(page, "只是暂停")))
+        self.pass_the_last_day()
+        self.assertEqual((self.read_objects(), self.list_states()), (before, ["booked"] * 2))
+
+    def test_a_stop_that_is_taken_back_restarts_what_the_programme_needs(self):
+        self.begin(stations.CENTRE)
+        self.book("law-thursday")
+        first = self.stop("services.law-advice")
+        self.stop(APPOINTMENTS)
+        self.assertEqual(self.list_states(), ["cancelled"])
+        self.manager.take_back(first)
+        self.assertEqual(self.list_states(), ["booked"])
+        self.assertIn(f"service/{self.own.id}-law-advice", self.read_objects())
+
+    def test_the_manager_hears_of_a_tile_without_room(self):
+        self.begin(stations.CENTRE)
+        self.start("lendables.pumps")
+        self.publish_until_tomorrow("programmes/lendables.pumps/stop", "stop")
+        self.stop("lendables.umbrellas")
+        studio = f"/counter/studio/{self.own.id}/"
+        for _ in range(4):
+            link, *_ = (one for one in self.client.get(studio + "home").links if "/add" in one)
+            link, = (one for one in self.client.get(link).links if one.endswith("page"))
+            page = self.client.get(link)
+            submit(self.client, page, re.findall(r'data-part="offer[^"]*"', text(page))[-1])
+            self.manager.publish(self.client.get(studio + "review"))
+        self.pass_the_last_day()
+        self.assertIn(f"lendable/{self.own.id}-pumps", self.read_objects())
+        self.assertRegex(text(self.client.get("/counter")), "没有全部改回去[^<]*借东西")
 
 
 class Others(StationTest):

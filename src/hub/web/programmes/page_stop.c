@@ -3,6 +3,7 @@
 #include "core/content/diff/words.h"
 #include "features/publishing/live_guard.h"
 #include "hub/web/programmes/page.h"
+#include "service/setup/stopping/paused.h"
 
 static const struct {
     uint64_t kinds;
@@ -77,6 +78,13 @@ static void put_question(const struct programme_page *page, struct html *html, c
     html_write(html, "</footer></div>\n");
 }
 
+/* Returns the name of a paused programme that could not return as planned, or NULL. */
+static const char *find_hindered(const struct programme_page *page, const json_t *after)
+{
+    const char *key = paused_find_hindered(page->turn->store, &page->installer, after);
+    return key != NULL ? programme_name(page, installed_find(page->list, key)) : NULL;
+}
+
 /* `after` is NULL if the programme cannot be stopped at all. */
 static enum counter_next show(const struct programme_page *page, const json_t *after)
 {
@@ -91,8 +99,11 @@ static enum counter_next show(const struct programme_page *page, const json_t *a
     }
     json_t *edits = edits_between(page->examples.features, page->installer.content, after);
     enum reason reason = live_guard_judge(turn->store, edits, html.now);
+    const char *hindered = find_hindered(page, after);
     if (reason != REASON_NONE) {
         html_notice(&html, "bad", html_say_word(&html, "reason", reason_word(reason)));
+    } else if (hindered != NULL) {
+        html_notice(&html, "bad", html_say(&html, MSG_PROGRAMMES_NEEDED_BY_PAUSED, hindered));
     } else if (!programme_put_obstacles(page, &html, after)) {
         put_question(page, &html, after, edits);
     }
@@ -137,6 +148,7 @@ enum counter_next programme_handle_stop(const struct programme_page *page)
     keep_lasting_values(page, change.content);
     bool is_done =
         programme_is_confirmed(page, programme_stamp_change(page, change.content)) &&
+        find_hindered(page, change.content) == NULL &&
         objects_put_batch(page->place.sitting->studio, change.content, turn->lang, turn->arena);
     enum counter_next next = is_done ? place_go_on(&page->place, true) : show(page, change.content);
     addition_fini(&change);

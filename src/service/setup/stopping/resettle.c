@@ -40,7 +40,7 @@ static json_t *switch_programme(const struct installer *ended, const json_t *con
     return changed;
 }
 
-json_t *resettle_content(const struct installer *ended, const json_t *undoing)
+json_t *resettle_content(const struct installer *ended, const json_t *undoing, bool is_taken_back)
 {
     json_t *content = json_copy((json_t *)ended->content), *record;
     completion_apply(content, undoing);
@@ -55,7 +55,7 @@ json_t *resettle_content(const struct installer *ended, const json_t *undoing)
         const char *by =
             json_word(stops ? json_object_get(ended->content, name) : record, "stopped_by");
         json_t *changed = switch_programme(ended, content, record, stops ? by : NULL);
-        if (overrules(ended->content, content, changed)) {
+        if ((stops || !is_taken_back) && overrules(ended->content, content, changed)) {
             json_decref(changed);
             changed = switch_programme(ended, content, record, stops ? NULL : by);
         }
@@ -77,7 +77,8 @@ static void complete(struct examples *examples, const struct due_row *due, const
     const json_t *undoing = json_object_get(request, "undoing");
     json_t *content = publication_read_content(store, station), *before = json_copy(content);
     installer_begin(&ended, examples, station, content);
-    json_t *settled = resettle_content(&ended, undoing);
+    json_t *settled =
+        resettle_content(&ended, undoing, json_is_true(json_object_get(request, "is_taken_back")));
 
     /* As with any stop, the kept pieces leave out the changes that have a last day. */
     completion_apply(before, undoing);

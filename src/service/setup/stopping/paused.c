@@ -1,0 +1,66 @@
+#include "service/setup/stopping/paused.h"
+
+#include "base/str.h"
+#include "features/publishing/overlap.h"
+#include "service/setup/stopping/stopping.h"
+
+static bool is_stopped(const json_t *content, const char *name)
+{
+    return json_object_get(json_object_get(content, name), "stopped") != NULL;
+}
+
+static struct addition restart(const struct installer *now, const json_t *content, const char *key)
+{
+    struct installer installer;
+    installer_begin(&installer, now->examples, now->station, content);
+    return stopping_start(&installer, key);
+}
+
+/* Returns whether the programme would restart one that `after` stops, or would return with another
+ * activity than it does without that stop. An activity differs if it has lost its room. */
+static bool is_hindered(const struct installer *now, const json_t *after, const char *key)
+{
+    struct addition planned = restart(now, now->content, key), real = restart(now, after, key);
+    const char *name;
+    json_t *object;
+    bool is = false;
+    json_object_foreach(real.content, name, object)
+    {
+        bool is_restarted = !is_stopped(now->content, name) && is_stopped(after, name) &&
+                            !is_stopped(real.content, name);
+        bool returns =
+            copy_is_of_kind(name, "series") && json_object_get(now->content, name) == NULL;
+        is = is || is_restarted ||
+             (returns && !json_equal(object, json_object_get(planned.content, name)));
+    }
+    addition_fini(&planned);
+    addition_fini(&real);
+    return is;
+}
+
+const char *paused_find_hindered(struct store *store, const struct installer *now,
+                                 const json_t *after)
+{
+    struct publication_rows rows = publication_rows_pending(store);
+    const char *found = NULL;
+    for (size_t r = 0; r < rows.n; r++) {
+        const struct publication_row *row = &rows.all[r];
+        bool will_end = row->state == PUBLICATION_IN_FORCE && row->ends_at != 0 &&
+                        str_equal(row->station, now->station);
+        json_t *edits = will_end ? overlap_drop_overtaken(row, rows) : NULL;
+        for (size_t i = 0; found == NULL && i < json_array_size(edits); i++) {
+            struct edit edit = edit_at(edits, i);
+            const json_t *record = copy_holder(now->content, &edit.thing);
+            const char *key = json_word(record, "programme");
+            bool pauses = thing_kind(&edit.thing) == CONTENT_ORIGIN && edit.was == NULL &&
+                          (edit_is_whole(&edit) || str_equal(edit.thing.key, "stopped")) &&
+                          json_object_get(record, "stopped") != NULL;
+            if (pauses && is_hindered(now, after, key)) {
+                found = arena_strdup(now->examples->arena, key);
+            }
+        }
+        json_decref(edits);
+    }
+    publication_rows_fini(&rows);
+    return found;
+}
