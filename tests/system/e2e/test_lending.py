@@ -60,7 +60,7 @@ class LendingTest(StageTest):
         self.assertIn("借好了", here.tap("contact.agree").text())
         self.loans("lent")
         here.scan_until(code, lambda tree: "已借出，最晚" in tree.text())
-        there.scan_until(code, lambda tree: "别的驿站" in tree.text())
+        there.scan_until(code, lambda tree: "可以还在这里" in tree.text())
         self.assertIn("已归还", there.tap("thing.back").text())
         self.loans("returned")
         with open(self.hub.db, "rb") as file:

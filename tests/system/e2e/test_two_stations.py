@@ -84,7 +84,7 @@ class TwoStationsTest(AfternoonTest):
         stop.tap("home.return")
         self.shows(stop, "returns", "雨伞")
         stop.tap("return.umbr")
-        self.shows(stop, "umbrella", "别的驿站")
+        self.shows(stop, "umbrella", "可以还在这里")
         self.assertIn("已归还", stop.tap("thing.back").text())
         stop.scan_until(chair, lambda tree: tree.screen == "thing")
         self.assertIn("已归还", stop.tap("thing.back").text())

@@ -2,8 +2,9 @@
 
 usage: check_release.py ARCHIVE FOLDER-WITH-OLD-PACKAGES FOLDER-WITH-NEW-PACKAGES
 
-Run it as root. `make_images.py FOLDER-WITH-NEW-PACKAGES ARCHIVE` makes the archive. The machines
-then have the new dependencies, which they could not fetch without a Debian mirror.
+Run it as root, with packages from `./yizhan package`, which also signs them. `make_images.py
+FOLDER-WITH-NEW-PACKAGES ARCHIVE` makes the archive. The machines then have the new dependencies,
+which they could not fetch without a Debian mirror.
 """
 
 import shutil
