@@ -116,7 +116,9 @@ static void add_details(struct sentence *s, const struct concerned_row *row)
     } else if ((row->news & TERM_PLACE) != 0) {
         ADD_PLAIN(s, MSG_SESSIONS_PLACE_CHANGED);
     }
-    if (row->known.off == TERMS_OFF && row->known.comes_at != 0 && (row->news & TERM_TIME) != 0) {
+    /* The sentences "it takes place after all" and "you have a place" give only the new time. */
+    bool lacks_old_time = row->known.off == TERMS_OFF || find_former_time(row) == 0;
+    if (lacks_old_time && row->known.comes_at != 0 && (row->news & TERM_TIME) != 0) {
         ADD(s, MSG_SESSIONS_OTHER_TIME, say_time(s, &row->known));
     }
     if (truth->state == TERMS_PLACE && truth->comes_at == 0) {

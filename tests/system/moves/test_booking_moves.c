@@ -15,6 +15,7 @@
 #define NOW walk->home.world.clock.wall
 
 enum { TODAY, WAITER, TOMORROW, SLIPS };
+enum { UNANSWERED_MAX = 3 }; /* Staff need not ring again after so many unanswered calls. */
 enum { LATER = 1, LONGER = 2, ELSEWHERE = 4, LARGER = 8, CONFIDENTIAL = 16, STOPPED = 32 };
 
 /* The test's own record of what each holder has read or was told. */
@@ -22,7 +23,10 @@ static struct terms {
     instant starts_at, ends_at;
     const char *place;
     bool is_off, may_think_off;
+    int unanswered; /* calls */
 } known[SLIPS];
+/* Whether the booking was on the waiting list when it was last open. */
+static bool was_waiting[SLIPS];
 
 static const char *find_place(const struct walk *walk)
 {
@@ -98,6 +102,7 @@ static void begin(struct walk *walk)
         walk->tickets[TOMORROW], TICKET_SIZE,
         walk_select(walk, TODAY, "SELECT number FROM ticket WHERE lead = ?1 AND lead <> number"));
     while (walk->slips < SLIPS) {
+        was_waiting[walk->slips] = walk->slips == WAITER;
         learn(walk, walk->slips++);
     }
 }
@@ -186,6 +191,9 @@ static bool ring(struct walk *walk, const struct walk_move *move, int slip)
         return false;
     }
     const char *rest = walk_look(walk, "/tell");
+    for (int i = 0; i < SLIPS && str_equal(move->page, "unreached"); i++) {
+        known[i].unanswered += strstr(entry, mark_line(walk, i)) != NULL;
+    }
     for (int i = 0; i < SLIPS && !str_equal(move->page, "unreached"); i++) {
         if (strstr(entry, mark_line(walk, i)) != NULL) {
             learn(walk, i);
@@ -329,10 +337,18 @@ static void compare_news(struct walk *walk, int slip, const char *list)
     if (view.events_len > 0 && str_equal(view.events[view.events_len - 1].kind, "accept")) {
         learn(walk, slip);
     }
+    if (booking_is_open(status_of(walk, &view))) {
+        was_waiting[slip] = status_of(walk, &view) == BOOKING_STATUS_WAITING;
+    }
+    if (knows->unanswered >= UNANSWERED_MAX && line[0] == '\0') {
+        return;
+    }
     if (status_of(walk, &view) == BOOKING_STATUS_CALLED_OFF) {
+        /* Once the session's time has passed, somebody who only waited has missed nothing. */
+        bool is_moot = view.ends_at <= NOW && was_waiting[slip];
         knows->may_think_off = true;
         walk_expect_int(walk, slip, "the news that it is off", strstr(line, "取消了") != NULL,
-                        !knows->is_off);
+                        !knows->is_off && !is_moot);
     }
     if (!booking_is_open(status_of(walk, &view))) {
         return;
