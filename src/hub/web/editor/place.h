@@ -71,7 +71,7 @@ enum counter_next place_publish(const struct editor_place *place, struct object_
 /* Opens the draft that belongs to the place's object, and sets `is_found` and `entry`. */
 void editor_open_object(struct editor_place *place);
 
-/* ---- page_lists.c, page_form.c and page_retire.c ---- */
+/* ---- page_lists.c, page_form.c, page_form_save.c and page_retire.c ---- */
 /* Writes the reminder of a draft that is not published yet. */
 void editor_put_unpublished(const struct editor_place *place, struct html *html);
 /* The station's name, address and phone, for a member who may change them. */
