@@ -82,13 +82,20 @@ static bool is_overlapped(struct store *store, const struct publication_row *row
                   "ssi", row->station, row->id, row->revision) != 0;
 }
 
+json_t *completion_find_undoing(struct store *store, const struct publication_row *row,
+                                const json_t *before, const json_t *after)
+{
+    return is_overlapped(store, row)
+               ? completion_list_undoing(store->mechanisms, row->edits, before, after)
+               : NULL;
+}
+
 void completion_request(struct store *store, const struct publication_row *row,
                         const json_t *before, const json_t *after)
 {
     enum { FIRST_OF_ALL = 1 }; /* It must run before another publication begins or ends. */
-    json_t *undoing = !store->is_rebuilding && is_overlapped(store, row)
-                          ? completion_list_undoing(store->mechanisms, row->edits, before, after)
-                          : NULL;
+    json_t *undoing =
+        !store->is_rebuilding ? completion_find_undoing(store, row, before, after) : NULL;
     if (undoing == NULL) {
         return;
     }

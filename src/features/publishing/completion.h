@@ -21,7 +21,11 @@
  * Returns NULL if no programme has stopped or started. The caller owns the result. */
 json_t *completion_list_undoing(const struct mechanism *const *features, const json_t *edits,
                                 const json_t *before, const json_t *after);
-/* Leaves a request if the row's end needs one. The row still has the revision of its beginning. */
+/* Returns those edits if the row's end needs to be completed, and otherwise NULL. The row still has
+ * the revision of its beginning. */
+json_t *completion_find_undoing(struct store *store, const struct publication_row *row,
+                                const json_t *before, const json_t *after);
+/* Leaves a request if the row's end needs to be completed. */
 void completion_request(struct store *store, const struct publication_row *row,
                         const json_t *before, const json_t *after);
 /* Deletes the request and its timer. Returns {"station", "undoing", "is_taken_back"}, which the

@@ -1,18 +1,43 @@
 /* Tries the take-back of a publication in a second studio, so that the review can describe it. */
 #include "base/str.h"
+#include "features/publishing/completion.h"
 #include "features/publishing/turn.h"
 #include "features/studio/state.h"
 
-/* Makes the end of the publication the draft, for each station at which it would end. */
-static void load_end(struct studio *trial, struct store *store, const struct publication *ending)
+/* Returns the content after the row's end and its completion. The caller owns it. */
+static json_t *foresee_end(struct back_trial *back, struct publication_row *row,
+                           struct publication_rows others)
 {
+    const struct studio *trial = back->studio;
+    struct store *store = back->world.store;
+    int64_t begun = row->revision;
+    json_t *after = turn_foresee(trial->features, row, others, trial->base, studio_today(trial));
+    row->revision = begun;
+    json_t *undoing = completion_find_undoing(store, row, trial->base, after);
+    back->needs_completion = undoing != NULL;
+    json_t *settled =
+        undoing != NULL && back->world.resettle != NULL
+            ? back->world.resettle(store, trial->station, after, undoing, true, studio_today(trial))
+            : NULL;
+    json_decref(undoing);
+    if (settled == NULL) {
+        return after;
+    }
+    json_decref(after);
+    return settled;
+}
+
+/* Makes the end of the publication the draft, for each station at which it would end. */
+static void load_end(struct back_trial *back, const struct publication *ending)
+{
+    struct studio *trial = back->studio;
+    struct store *store = back->world.store;
     struct publication_rows rows = publication_rows_of(store, ending->id);
     struct publication_rows others = publication_rows_current(store, trial->station);
     for (size_t i = 0; i < rows.n; i++) {
         struct publication_row *row = &rows.all[i];
         if (row->state == PUBLICATION_IN_FORCE && str_equal(row->station, trial->station)) {
-            json_t *after =
-                turn_foresee(trial->features, row, others, trial->base, studio_today(trial));
+            json_t *after = foresee_end(back, row, others);
             studio_step_to(trial, edits_between(trial->features, trial->base, after));
             json_decref(after);
         } else if (row->state == PUBLICATION_IN_FORCE && trial->member.station[0] == '\0' &&
@@ -34,6 +59,7 @@ const struct studio *studio_try_back(const struct studio *studio,
     studio_close(back->studio);
     studio_open(&back->world, &studio->member, studio->station, &back->studio);
     back->publication = publication;
+    back->needs_completion = false;
     struct studio *trial = back->studio;
     /* Its own planned end will not come. */
     for (size_t i = 0; i < trial->pending.n; i++) {
@@ -43,7 +69,7 @@ const struct studio *studio_try_back(const struct studio *studio,
     }
     trial->taken_back = publication->id;
     studio_begin_anew(trial);
-    load_end(trial, back->world.store, publication);
+    load_end(back, publication);
     studio_follow(trial, &back->world);
     return trial;
 }

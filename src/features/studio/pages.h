@@ -132,6 +132,9 @@ void event_rooms_put_offers(struct maker *maker);
 /* Shows what the review would warn of if a draft did the same as a take-back of this publication.
  * Returns whether there is any warning. */
 bool review_put_back_warnings(struct maker *maker, const struct publication *publication);
-/* Others' drafts. */
+/* records_drafts.c: lists the drafts besides the open one. */
 void records_put_drafts(struct maker *maker);
+/* Names a programme that the edits stop or restart, or else the first edit that is worth a word,
+ * and says how many edits there are. */
+const char *records_summarise(struct maker *maker, const json_t *edits);
 #endif

@@ -1,5 +1,4 @@
-/* What was published: how each stands, which terminals show it, and the way back; and what others
- * have not published. */
+/* What was published: how each stands, which terminals show it, and the way back. */
 #include <string.h>
 
 #include "base/str.h"
@@ -43,7 +42,8 @@ static void take_back(struct doing *doing, const struct studio_deed *deed)
                            .wording = {studio->features, studio->copy, doing->lang,
                                        studio_today(studio), doing->arena}};
     if (!str_equal(doing->place.page, "back") &&
-        review_put_back_warnings(&unseen, &find_record(studio, deed->word)->publication)) {
+        (review_put_back_warnings(&unseen, &find_record(studio, deed->word)->publication) ||
+         studio->back->needs_completion)) {
         doing->next = FORMAT(doing, "back/_/%s", deed->word);
     } else {
         records_send(studio, OP_EDIT_BACK, deed->word);
@@ -73,36 +73,14 @@ void records_take_again(struct doing *doing, const struct studio_deed *deed)
     doing->next = STUDIO_REVIEW;
 }
 
-static void take_draft(struct doing *doing, const struct studio_deed *deed)
+/* Returns whether the edit stops or restarts a programme. */
+static bool is_switch(const struct edit *edit)
 {
-    const struct unpublished *draft = &doing->studio->drafts[deed->number];
-    if (!doing->studio->is_at_kiosk && draft->key != NULL) {
-        studio_switch_draft(doing->studio, draft->key, NULL);
-    }
-    studio_take(doing->studio, draft->edits, draft->id);
-    if (!draft->is_orphan) {
-        studio_say(doing->studio, OUTLINE_INFO,
-                   TF(doing, MSG_DRAFTS_OF_OTHERS_COPIED, draft->name));
-    }
-    doing->next = STUDIO_REVIEW;
+    return thing_kind(&edit->thing) == CONTENT_ORIGIN &&
+           (str_equal(edit->thing.key, "stopped") || json_object_get(edit->now, "stopped") != NULL);
 }
 
-static bool may_publish(const struct studio *studio, const struct unpublished *draft)
-{
-    json_t *edits = json_loads(draft->edits, 0, NULL);
-    bool may = edits_are_daily(studio->features, edits);
-    for (size_t i = 0; may && i < json_array_size(edits); i++) {
-        struct edit edit = edit_at(edits, i);
-        const char *whose = edit_station(studio->base, &edit);
-        may = (studio->member.role == MEMBER_HEAD || !edit_is_for_heads(studio->features, &edit)) &&
-              (whose == NULL || whose[0] != '\0' || studio->may_edit_shared);
-    }
-    json_decref(edits);
-    return may;
-}
-
-/* Names the first of the edits that is worth a word, and says how many there are. */
-static const char *summarise(struct maker *maker, const json_t *edits)
+const char *records_summarise(struct maker *maker, const json_t *edits)
 {
     struct edit first = edit_at(edits, 0);
     for (size_t i = 1; i < json_array_size(edits) &&
@@ -110,84 +88,13 @@ static const char *summarise(struct maker *maker, const json_t *edits)
          i++) {
         first = edit_at(edits, i);
     }
+    for (size_t i = json_array_size(edits); i-- > 0;) {
+        struct edit edit = edit_at(edits, i);
+        first = is_switch(&edit) ? edit : first;
+    }
     size_t n = edits_count(edits);
     const char *what = n > 0 ? words_of_edit(&maker->wording, &first).what : NULL;
     return n > 1 ? TF(maker, MSG_STUDIO_AND_MORE, what, TN(maker, n)) : what;
-}
-
-static void open_draft(struct doing *doing, const struct studio_deed *deed)
-{
-    studio_switch_draft(doing->studio, deed->word, NULL);
-    doing->next = STUDIO_REVIEW;
-}
-
-static void put_own_drafts(struct maker *maker)
-{
-    const struct studio *studio = maker->studio;
-    size_t first = maker->page.n;
-    for (const struct unpublished *one = studio->drafts; one < studio->drafts + studio->drafts_n;
-         one++) {
-        if (one->key == NULL || !str_equal(one->member, studio->member.id) ||
-            str_equal(one->key, studio->key)) {
-            continue;
-        }
-        if (maker->page.n == first) {
-            maker_put_heading(maker, T(maker, MSG_STUDIO_OTHER_DRAFTS));
-        }
-        json_t *edits = json_loads(one->edits, 0, NULL);
-        const char *what =
-            edits_are_daily(studio->features, edits) ? summarise(maker, edits) : NULL;
-        maker_put(maker, (struct outline_part){
-                             .kind = OUTLINE_ROW,
-                             .label = what != NULL ? maker_keep(maker, what)
-                                                   : T(maker, MSG_STUDIO_OWN_DRAFT),
-                             .line = text_moment(maker->arena, maker->lang, one->at, studio->now)});
-        maker_put(maker,
-                  (struct outline_part){.kind = OUTLINE_BUTTON,
-                                        .id = FORMAT(maker, "open.%s", one->key),
-                                        .label = T(maker, MSG_EDITOR_TO_REVIEW),
-                                        .deed = DEED(maker, .run = open_draft, .word = one->key)});
-        json_decref(edits);
-    }
-}
-
-void records_put_drafts(struct maker *maker)
-{
-    const struct studio *studio = maker->studio;
-    bool has_heading = false;
-    put_own_drafts(maker);
-    for (size_t i = 0; i < studio->drafts_n; i++) {
-        const struct unpublished *draft = &studio->drafts[i];
-        bool is_here = draft->kiosk[0] == '\0';
-        if (is_here && (str_equal(draft->member, studio->member.id) ||
-                        json_place(studio->took, draft->id) >= 0)) {
-            continue;
-        }
-        if (!has_heading) {
-            maker_put_heading(maker, T(maker, MSG_STUDIO_DRAFTS));
-        }
-        has_heading = true;
-        bool may = may_publish(studio, draft);
-        const char *when = text_moment(maker->arena, maker->lang, draft->at, studio->now);
-        maker_put(maker, (struct outline_part){
-                             .kind = OUTLINE_ROW,
-                             .label = TF(maker, MSG_STUDIO_DRAFT_OF, draft->name,
-                                         is_here ? T(maker, MSG_STUDIO_HERE)
-                                                 : kiosk_name_say(maker->arena, maker->lang,
-                                                                  draft->kiosk, draft->given_name)),
-                             .line = may ? when
-                                         : FORMAT(maker, "%s · %s", when,
-                                                  T(maker, MSG_DRAFTS_OF_OTHERS_NOT_YOURS))});
-        if (is_here && may) {
-            maker_put(maker, (struct outline_part){
-                                 .kind = OUTLINE_BUTTON,
-                                 .id = FORMAT(maker, "take.%.40s%s",
-                                              draft->key != NULL ? draft->member : draft->id,
-                                              draft->key != NULL ? draft->key : ""),
-                                 .label = T(maker, MSG_STUDIO_TAKE),
-                                 .deed = DEED(maker, .run = take_draft, .number = (int)i)});
-        }
-    }
 }
 
 void records_put_planned(struct maker *maker, const struct thing *object)
@@ -447,6 +354,17 @@ static void put_way_back(struct maker *maker, const struct publication *publicat
     maker_put(maker, end);
 }
 
+static void list_edits(struct maker *maker, const json_t *edits)
+{
+    const bool *is_folded = fold_put(maker, edits);
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        if (!is_folded[i] && edits_tell_of(edits, &edit) && !repointed_is_photo(edits, &edit)) {
+            maker_put_edit(maker, &edit);
+        }
+    }
+}
+
 static void put_edits(struct maker *maker, const struct publication *publication,
                       const json_t *edits)
 {
@@ -456,13 +374,7 @@ static void put_edits(struct maker *maker, const struct publication *publication
     if (str_equal(publication->edits, "[]")) {
         maker_put_note(maker, OUTLINE_INFO, T(maker, MSG_LEFTOVER_ABSORBED), NULL);
     }
-    const bool *is_folded = fold_put(maker, edits);
-    for (size_t i = 0; i < json_array_size(edits); i++) {
-        struct edit edit = edit_at(edits, i);
-        if (!is_folded[i] && edits_tell_of(edits, &edit) && !repointed_is_photo(edits, &edit)) {
-            maker_put_edit(maker, &edit);
-        }
-    }
+    list_edits(maker, edits);
 }
 
 static void put_record(struct maker *maker, const struct record *record, const json_t *edits)
@@ -524,6 +436,40 @@ bool studio_make_record(struct maker *maker)
     return true;
 }
 
+/* Warns of each programme that the take-back restarts although the publication's `edits` did not
+ * stop it, and lists all that the take-back changes. */
+static void put_back_edits(struct maker *maker, const struct studio *trial, const json_t *edits)
+{
+    const struct studio *own = maker->studio;
+    maker->wording.copy = trial->copy;
+    for (size_t i = 0; i < json_array_size(trial->edits); i++) {
+        struct edit edit = edit_at(trial->edits, i);
+        bool is_own = false;
+        for (size_t k = 0; k < json_array_size(edits); k++) {
+            struct edit published = edit_at(edits, k);
+            is_own =
+                is_own || (is_switch(&published) && str_equal(published.thing.id, edit.thing.id));
+        }
+        if (is_switch(&edit) && edit.now == NULL && !is_own) {
+            maker_put_note(maker, OUTLINE_CAUTION, words_of_edit(&maker->wording, &edit).what,
+                           T(maker, MSG_STUDIO_BACK_NEEDED));
+        }
+    }
+    maker_put_heading(maker, T(maker, MSG_STUDIO_BACK_WHAT));
+    /* A programme from the wizard may have got its record with the stop, and then loses it again.
+     */
+    for (size_t i = 0; i < json_array_size(trial->edits); i++) {
+        struct edit edit = edit_at(trial->edits, i);
+        if (edit.now == NULL && json_object_get(edit.was, "stopped") != NULL) {
+            const char *name = words_of_object(&maker->wording, edit.thing.kind, edit.was);
+            maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
+                                                   .label = TF(maker, MSG_ORIGIN_RESTARTS, name)});
+        }
+    }
+    list_edits(maker, trial->edits);
+    maker->wording.copy = own->copy;
+}
+
 bool studio_make_back(struct maker *maker)
 {
     const struct record *record = find_record(maker->studio, maker->place.thing.id);
@@ -531,9 +477,15 @@ bool studio_make_back(struct maker *maker)
     if (record == NULL || !can_go_back(&record->publication)) {
         return false;
     }
-    json_t *edits = edits_of(maker->studio->features, &record->publication);
+    const struct studio *trial = studio_try_back(maker->studio, &record->publication);
     maker->page.title = T(maker, MSG_STUDIO_TAKE_BACK);
     maker->page.line = words_of_who(maker, &record->publication);
+    if (maker->studio->back->needs_completion && maker->studio->back->world.resettle == NULL) {
+        maker_put_note(maker, OUTLINE_CAUTION, T(maker, MSG_STUDIO_BACK_AT_DESK),
+                       T(maker, MSG_STUDIO_BACK_AT_DESK_LINE));
+        return true;
+    }
+    json_t *edits = edits_of(maker->studio->features, &record->publication);
     if (concerns_guests(edits, true)) {
         maker_put_note(maker, OUTLINE_CAUTION, T(maker, MSG_STUDIO_BACK_GUESTS),
                        T(maker, MSG_STUDIO_BACK_GUESTS_LINE));
@@ -548,7 +500,11 @@ bool studio_make_back(struct maker *maker)
         }
     }
     (void)review_put_back_warnings(maker, &record->publication);
-    put_edits(maker, &record->publication, edits);
+    if (edits_count(trial->edits) > 0) {
+        put_back_edits(maker, trial, edits);
+    } else { /* It has not begun, or later changes have replaced all of it. */
+        put_edits(maker, &record->publication, edits);
+    }
     put_way_back(maker, &record->publication, edits, OUTLINE_MAIN);
     json_decref(edits);
     return true;
@@ -559,7 +515,7 @@ static void put_line(struct maker *maker, const struct record *record, bool is_l
     const struct publication *publication = &record->publication;
     json_t *edits = edits_of(maker->studio->features, publication);
     struct outline_part standing = standing_of(maker, record);
-    const char *what = summarise(maker, edits);
+    const char *what = records_summarise(maker, edits);
     if (what == NULL) {
         what = T(maker,
                  str_equal(publication->edits, "[]") ? MSG_LEFTOVER_ABSORBED : MSG_STUDIO_RECORD);
@@ -575,11 +531,11 @@ static void put_line(struct maker *maker, const struct record *record, bool is_l
                          .line = FORMAT(maker, "%s · %s", words_of_who(maker, publication), state),
                          .go = FORMAT(maker, "record/_/%s", publication->id)});
     if (is_latest) {
-        struct outline_part back = way_back(maker, publication, edits);
-        back.kind = OUTLINE_TOOL;
-        back.id = FORMAT(maker, "back.%s", publication->id);
-        back.label = T(maker, MSG_STUDIO_TAKE_LAST_BACK);
-        maker_put(maker, back);
+        maker_put(maker, (struct outline_part){.kind = OUTLINE_TOOL,
+                                               .id = FORMAT(maker, "back.%s", publication->id),
+                                               .icon = "undo",
+                                               .label = T(maker, MSG_STUDIO_TAKE_LAST_BACK),
+                                               .go = FORMAT(maker, "back/_/%s", publication->id)});
     }
     json_decref(edits);
 }

@@ -22,6 +22,9 @@ struct back_trial {
     struct studio_world world;
     const struct publication *publication;
     struct studio *studio; /* owned, or NULL */
+    /* Other programmes have stopped or started since, so the hub does more than undo the edits
+     * (features/publishing/completion.h). Without `world.resettle`, the studio lacks that part. */
+    bool needs_completion;
 };
 
 /* The latest change that was published from the home editor (home.h). */

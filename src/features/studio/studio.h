@@ -81,6 +81,11 @@ struct studio_world {
     bool is_offline;  /* this is a terminal that does not reach its hub */
     bool is_at_kiosk; /* and not on the staff web page */
     bool is_alone;    /* the kiosk has no hub, so there is no staff web page */
+    /* The hub's resettle_station (service/setup/stopping/resettle.h). A kiosk has NULL, because it
+     * lacks the example programmes. */
+    struct json_t *(*resettle)(struct store *store, const char *station,
+                               const struct json_t *content, const struct json_t *undoing,
+                               bool is_taken_back, day_number today);
 };
 
 /* With the member's draft, where there is one. The member must be allowed to (publication_may). */

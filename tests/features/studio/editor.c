@@ -160,8 +160,12 @@ const char *station_name(struct world *world, int at, const char *station, const
 
 static struct studio_world world_of(const struct editor *editor)
 {
-    return (struct studio_world){store_at(editor->world, editor->at), editor->world->clock.wall,
-                                 editor->is_offline, editor->at != AT_HUB, false};
+    return (struct studio_world){store_at(editor->world, editor->at),
+                                 editor->world->clock.wall,
+                                 editor->is_offline,
+                                 editor->at != AT_HUB,
+                                 false,
+                                 NULL};
 }
 
 void editor_open(struct editor *editor, struct world *world, const struct clerk *clerk, int at)

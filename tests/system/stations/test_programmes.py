@@ -24,6 +24,25 @@ APPOINTMENTS = "requests.appointment"  # The legal advice cannot do without it.
 FACTS = {"series.choir": {"days": "wed", "hours": "10:30-11:30", "where": "东屋"}}
 
 
+def list_changes(before, after):
+    """Yields a pattern for each programme, object and tile that has come or gone."""
+    def read_name(body):
+        name = body.get("name", "")
+        return re.escape(name["zh"] if isinstance(name, dict) else name)
+
+    for old, new, verb in ((before, after, "[新加]"), (after, before, "[删去]")):
+        for name, body in new.items():
+            if name.startswith("origin/"):
+                if "stopped" in body and "stopped" not in old.get(name, {}):
+                    yield ("停办“" if new is after else "再开“") + read_name(body)
+            elif name not in old:
+                yield verb + "[^<]*" + read_name(body)
+            elif name.startswith("menu/"):
+                known = {tile["id"] for tile in old[name]["items"]}
+                yield from (verb + "[^<]*" + read_name(tile) for tile in body["items"]
+                            if tile["id"] not in known)
+
+
 class StationTest(MemberTest):
     maxDiff = None
 
@@ -269,6 +288,36 @@ class Returning(StationTest):
         self.manager.take_back(first)
         self.assertEqual(self.list_states(), ["booked"])
         self.assertIn(f"service/{self.own.id}-law-advice", self.read_objects())
+
+    def test_a_take_back_shows_all_that_comes_and_goes(self):
+        self.begin(stations.CENTRE)
+        self.start("lendables.pumps")
+        sharing = ("services.law-advice", APPOINTMENTS), ("lendables.pumps", "lendables.umbrellas")
+        for keys in ([APPOINTMENTS], *sharing, sharing[1][::-1]):
+            stops = [self.stop(key) for key in keys]
+            for stop in stops:
+                before = read_content(self.hub)
+                page = text(self.client.get(f"/counter/studio/{self.own.id}/back/_/{stop}"))
+                self.manager.take_back(stop)
+                self.assertNotIn("已经删掉的一项", page)
+                for words in list_changes(before, read_content(self.hub)):
+                    self.assertRegex(page, words, keys)
+
+    def test_a_kiosk_leaves_a_take_back_that_it_cannot_foresee_to_the_desk(self):
+        self.begin(stations.CENTRE)
+        first, second = self.stop("services.law-advice"), self.stop(APPOINTMENTS)
+        expect(self.client.get(f"/counter/studio/{self.own.id}/back/_/{first}"), "一起再开")
+        stopped = self.read_objects()
+        self.kiosk = self.own.start_kiosk()
+        self.sign_in(self.kiosk, self.own.badge, self.own.pin)
+        tree = self.tap("staff.studio", "records", "record." + first, "back")
+        self.assertIn("请到电脑上撤回", tree.text())
+        self.assertNotIn("back", tree.ids(""))
+        self.assertEqual(self.read_objects(), stopped)
+        tree = self.tap("nav.back", "nav.back", "records", "back." + second)
+        self.assertIn("再开“约个时间”", tree.text())
+        self.tap("back")
+        stage.wait_until(lambda: self.read_objects() != stopped, "the take-back")
 
     def test_the_manager_hears_of_a_tile_without_room(self):
         self.begin(stations.CENTRE)

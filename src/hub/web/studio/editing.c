@@ -19,6 +19,7 @@
 #include "hub/web/outline/input_choices.h"
 #include "hub/web/page_studio.h"
 #include "hub/web/station.h"
+#include "service/setup/stopping/resettle.h"
 
 /* STATION/PATH taken apart, in the arena. */
 struct address {
@@ -80,7 +81,8 @@ static struct sitting *enter_station(struct turn *turn, struct address address, 
 {
     const struct env *env = turn->counter->env;
     const struct catalogue *catalogue = store_catalogue(turn->store);
-    struct studio_world world = {.store = turn->store, .now = env->wall(env->ctx)};
+    struct studio_world world = {
+        .store = turn->store, .now = env->wall(env->ctx), .resettle = resettle_station};
     if (catalogue == NULL || catalogue_find_station(catalogue, address.station) == NULL ||
         !publication_may(turn->store, &turn->member, address.station)) {
         bool may = publication_may(turn->store, &turn->member, turn->member.station);

@@ -14,8 +14,12 @@ enum { SHOWN = '#' };
 
 static struct studio_world world_of(const struct app *app)
 {
-    return (struct studio_world){app->setup.store, app->setup.now, app->link.state == LINK_OFFLINE,
-                                 true, app->link.state == LINK_NONE};
+    return (struct studio_world){app->setup.store,
+                                 app->setup.now,
+                                 app->link.state == LINK_OFFLINE,
+                                 true,
+                                 app->link.state == LINK_NONE,
+                                 NULL};
 }
 
 static bool is_shown(const struct app *app)

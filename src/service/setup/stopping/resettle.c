@@ -66,19 +66,17 @@ json_t *resettle_content(const struct installer *ended, const json_t *undoing, b
     return content;
 }
 
-/* ---- the timer ---- */
+/* ---- at the hub ---- */
 
-static void complete(struct examples *examples, const struct due_row *due, const json_t *request,
-                     instant now)
+/* Returns the completed content, or NULL if it would have errors. The caller owns it. */
+static json_t *settle_checked(struct examples *examples, const char *station, const json_t *content,
+                              const json_t *undoing, bool is_taken_back)
 {
     struct store *store = examples->store;
     struct installer ended;
-    const char *station = json_word(request, "station");
-    const json_t *undoing = json_object_get(request, "undoing");
-    json_t *content = publication_read_content(store, station), *before = json_copy(content);
+    json_t *before = json_copy((json_t *)content);
     installer_begin(&ended, examples, station, content);
-    json_t *settled =
-        resettle_content(&ended, undoing, json_is_true(json_object_get(request, "is_taken_back")));
+    json_t *settled = resettle_content(&ended, undoing, is_taken_back);
 
     /* As with any stop, the kept pieces leave out the changes that have a last day. */
     completion_apply(before, undoing);
@@ -90,30 +88,47 @@ static void complete(struct examples *examples, const struct due_row *due, const
     struct content_problems problems = edits_check(examples->features, settled, row.edits,
                                                    examples->today, LANG_EN, examples->arena);
     problems = edits_excuse_planned(problems, settled, store_catalogue_locked(store));
-    if (problems.errors == 0) {
-        completion_submit(store, due, station, content, settled, now);
-    } else {
-        LOG_WARN("the end of publication %s could not be completed: %s/%s: %s", due->key,
+    if (problems.errors > 0) {
+        LOG_WARN("the end of a publication at %s cannot be completed: %s/%s: %s", station,
                  problems.all[0].kind, problems.all[0].id, problems.all[0].text);
+        json_decref(settled);
+        settled = NULL;
     }
     publication_rows_fini(&others);
     json_decref(row.edits);
-    json_decref(settled);
     json_decref(before);
-    json_decref(content);
+    return settled;
+}
+
+json_t *resettle_station(struct store *store, const char *station, const json_t *content,
+                         const json_t *undoing, bool is_taken_back, day_number today)
+{
+    struct arena arena = {0};
+    struct examples examples;
+    json_t *settled = examples_read(store, today, LANG_ZH, &arena, &examples) == OK
+                          ? settle_checked(&examples, station, content, undoing, is_taken_back)
+                          : NULL;
+    arena_fini(&arena);
+    return settled;
 }
 
 static void run_due(struct store *store, const struct due_row *due, instant now)
 {
-    struct arena arena = {0};
-    struct examples examples;
     json_t *request = completion_take_request(store, due->key);
-    if (request != NULL &&
-        examples_read(store, day_of_instant(now), LANG_ZH, &arena, &examples) == OK) {
-        complete(&examples, due, request, now);
+    if (request == NULL) {
+        return;
     }
+    const char *station = json_word(request, "station");
+    json_t *content = publication_read_content(store, station);
+    json_t *settled = resettle_station(store, station, content, json_object_get(request, "undoing"),
+                                       json_is_true(json_object_get(request, "is_taken_back")),
+                                       day_of_instant(now));
+    if (settled != NULL) {
+        completion_submit(store, due, station, content, settled, now);
+    }
+    json_decref(settled);
+    json_decref(content);
     json_decref(request);
-    arena_fini(&arena);
 }
 
 static const struct due_kind due[] = {{DUE_COMPLETION, run_due, due_run_by}, {0}};

@@ -11,5 +11,9 @@
  * decision about another one. Taking back a stop is itself the latest decision, so it restarts the
  * programmes that are needed. The caller owns the result. */
 json_t *resettle_content(const struct installer *ended, const json_t *undoing, bool is_taken_back);
+/* The same with the shipped examples and the hub's store. Returns NULL, and logs why, if the result
+ * would have errors; the content then stays as the end has left it. */
+json_t *resettle_station(struct store *store, const char *station, const json_t *content,
+                         const json_t *undoing, bool is_taken_back, day_number today);
 
 #endif
