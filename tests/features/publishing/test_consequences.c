@@ -72,7 +72,10 @@ static void test_take_back_is_reviewed(void)
     editor_open(&editor, &world, &head, AT_HUB);
     publish_estate(&editor, "");
     editor_do(&editor, "@records back.*");
-    CHECK(catalogue_find_estate(store_catalogue(hub), "e1") == NULL); /* Nobody lived there. */
+    CHECK(editor_reads(&editor, "撤回后会这样改") && editor_reads(&editor, "删掉：小区“新苑”"));
+    CHECK(!editor_reads(&editor, "名册里还有")); /* Nobody lived there. */
+    editor_do(&editor, "back");
+    CHECK(catalogue_find_estate(store_catalogue(hub), "e1") == NULL);
 
     publish_estate(&editor, "");
     CHECK_INT(
@@ -80,7 +83,7 @@ static void test_take_back_is_reviewed(void)
                      json_pack("{ss ss si}", "station", "demo", "estate", "e1", "building", 1),
                      json_pack("{ss}", "name", "Wang"), NULL, &verdict),
         OK);
-    editor_do(&editor, "@tiles/menu/resident/rooms rename =草稿 @records back.*");
+    editor_do(&editor, "@tiles/menu/resident/rooms rename =草稿 @records record.* back");
     CHECK(editor_reads(&editor, "“新苑”没有了，名册里还有 1 位居民"));
     CHECK(catalogue_find_estate(store_catalogue(hub), "e1") != NULL);
     editor_do(&editor, "back @review");

@@ -157,7 +157,8 @@ static void test_hub_restored(void)
     editor_do(&scene.wang, "@tiles/menu/resident/about rename =撤回的 review publish");
     station_settle(world);
     world->clock.wall += 60;
-    editor_do(&scene.li, "records back.* @tiles/menu/resident/rooms rename =二 review publish");
+    editor_do(&scene.li,
+              "records back.* back @tiles/menu/resident/rooms rename =二 review publish");
     station_settle(world);
     link_hub_stop(&world->hub);
     world_put_back(world, "hub");
