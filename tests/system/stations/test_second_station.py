@@ -5,14 +5,18 @@ import html
 import json
 import pathlib
 import re
+from unittest import mock
 
 import yaml
 
 import ending
+import stage
 import stations
 from errand_lists import Guide, read_words, write_csv
 from members import MemberTest
 from plain_client import Client
+from service.updates import test_next_release as next_release
+from system.upgrade.updating import Manager
 from system.upgrade.users import submit, text
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
@@ -79,6 +83,8 @@ class SecondTest(MemberTest):
         before = self.read_objects(self.first)
         shared = self.read_objects("")
         page, answers = self.open_review()
+        ticked = re.findall(r'<li><label class="check"><input [^>]* checked', text(page))
+        self.assertEqual(re.findall(r"先开 (\d+) 个", text(page)), [str(len(ticked))])
         names = {words for (kind, _), one in before.items()
                  if SECTIONS[kind] in RULES["own"] and kind not in ("origin", "season")
                  for path, words in walk(one)
@@ -168,6 +174,20 @@ class Review(SecondTest):
     def setUp(self):
         super().setUp()
         self.begin(stations.CENTRE)
+
+    def test_the_next_release_updates_the_copy_like_the_first(self):
+        second = self.finish(self.open_review()[0])
+        programs = next_release.NextReleaseTest.make_release(self)
+        self.hub.stop()
+        with mock.patch.object(stage, "BIN", programs):
+            self.hub.start()
+        waiting = [Manager(self.hub, (self.own.badge, self.own.pin), one).list_waiting()
+                   for one in (self.first, second)]
+        self.assertEqual(waiting[1], waiting[0])
+        before = str(self.read_objects(second))
+        self.assertIn(next_release.OLD, before)
+        Manager(self.hub, (self.own.badge, self.own.pin), second).take_all()
+        self.assertIn(next_release.NEW, str(self.read_objects(second)))
 
     def test_her_answers_and_ticks_count(self):
         page, answers = self.open_review()

@@ -199,7 +199,7 @@ static const char *say_count(const struct trial *trial, struct html *html)
     const char *waiting = NULL;
     size_t n = 0;
     for (const struct setup_row *row = trial->rows.first; row != NULL; row = row->next) {
-        n += row->is_ticked && row->is_answered && !row->is_fixed;
+        n += row->is_ticked && row->is_answered;
         if (row->is_ticked && !row->is_answered) {
             waiting = waiting != NULL ? arena_printf(html->arena, "%s / %s", waiting, row->name)
                                       : row->name;
