@@ -52,22 +52,35 @@ static bool is_to_undo(const struct edit *undo, const json_t *holders)
            (json_object_get(holders, name) != NULL && !has_returned);
 }
 
+/* Returns whether the edits have made this record for a programme that they added. */
+static bool has_added(const json_t *edits, const struct thing *record)
+{
+    size_t at = edits_find(edits, record);
+    struct edit edit = edit_at(edits, at);
+    return at < json_array_size(edits) && thing_kind(record) == CONTENT_ORIGIN &&
+           edit_is_whole(&edit) && edit.was == NULL && json_object_get(edit.now, "stopped") == NULL;
+}
+
 json_t *completion_list_undoing(const struct mechanism *const *features, const json_t *edits,
                                 const json_t *before, const json_t *after)
 {
     json_t *undoing = edits_between(features, after, before), *holders = list_holders(edits);
-    bool switches = false;
+    bool switches = false, removes = false;
     for (size_t i = json_array_size(undoing); i-- > 0;) {
         struct edit undo = edit_at(undoing, i);
         switches = switches || is_stopped(before, &undo.thing) != is_stopped(after, &undo.thing);
-        if (!is_to_undo(&undo, holders)) {
+        bool is_added = has_added(edits, &undo.thing);
+        removes = removes || is_added;
+        if (is_added && is_stopped(before, &undo.thing)) {
+            json_object_set_new(json_array_get(undoing, i), UNDOING_STAYS, json_true());
+        } else if (is_added || !is_to_undo(&undo, holders)) {
             json_array_remove(undoing, i);
         }
     }
     json_decref(holders);
     if (!switches) {
         json_decref(undoing);
-        return NULL;
+        return removes ? json_array() : NULL;
     }
     return undoing;
 }
@@ -91,7 +104,7 @@ json_t *completion_find_undoing(struct store *store, const struct publication_ro
 }
 
 void completion_request(struct store *store, const struct publication_row *row,
-                        const json_t *before, const json_t *after)
+                        const json_t *before, const json_t *after, bool is_latest_decision)
 {
     enum { FIRST_OF_ALL = 1 }; /* It must run before another publication begins or ends. */
     json_t *undoing =
@@ -100,7 +113,7 @@ void completion_request(struct store *store, const struct publication_row *row,
         return;
     }
     json_t *request = json_pack("{s:s, s:o, s:b}", "station", row->station, "undoing", undoing,
-                                "is_taken_back", row->state == PUBLICATION_BACK);
+                                "is_taken_back", is_latest_decision);
     char *text = json_dumps(request, JSON_COMPACT);
     db_run(store->db,
            "INSERT INTO meta(key, value) VALUES(" REQUEST_KEY ", ?2)"

@@ -15,19 +15,24 @@
 
 /* The kind of the timer that answers a request. Its key is the publication's id. */
 #define DUE_COMPLETION "completion"
+/* This member marks the edit that puts back the record of a programme that the publication had
+ * added and staff have stopped since. That programme stays stopped. */
+#define UNDOING_STAYS "stays"
 
 /* The end of a publication with these edits has made `after` of `before`. Returns the edits that
  * undo its changes to the programmes' records, and to the objects of which those keep pieces.
- * Returns NULL if no programme has stopped or started. The caller owns the result. */
+ * The list is empty if the end has only removed a programme that the publication had added. Returns
+ * NULL if no programme has stopped, started or gone. The caller owns the result. */
 json_t *completion_list_undoing(const struct mechanism *const *features, const json_t *edits,
                                 const json_t *before, const json_t *after);
 /* Returns those edits if the row's end needs to be completed, and otherwise NULL. The row still has
  * the revision of its beginning. */
 json_t *completion_find_undoing(struct store *store, const struct publication_row *row,
                                 const json_t *before, const json_t *after);
-/* Leaves a request if the row's end needs to be completed. */
+/* Leaves a request if the row's end needs to be completed. `is_latest_decision` is true for a
+ * take-back at the hub, whose author has seen all that it will change. */
 void completion_request(struct store *store, const struct publication_row *row,
-                        const json_t *before, const json_t *after);
+                        const json_t *before, const json_t *after, bool is_latest_decision);
 /* Deletes the request and its timer. Returns {"station", "undoing", "is_taken_back"}, which the
  * caller owns, or NULL if there is no request. */
 json_t *completion_take_request(struct store *store, const char *id);

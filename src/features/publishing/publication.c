@@ -103,7 +103,8 @@ static void turn_row(struct application *a, struct publication_row *row, enum pu
         write_copy(a, before, after);
         close_leftovers(a->store, row, others, after);
         if (ends) {
-            completion_request(a->store, row, before, after);
+            completion_request(a->store, row, before, after,
+                               to == PUBLICATION_BACK && str_equal(a->op->kiosk, "hub"));
         }
         row->revision = revision;
         publication_rows_fini(&others);

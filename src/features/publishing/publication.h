@@ -76,6 +76,9 @@ size_t publication_list_since(struct store *store, instant since, struct arena *
                               const struct publication **out);
 /* Hub: the revision that files were last loaded as. */
 int64_t publication_last_load(struct store *store);
+/* Returns the ids of the stations besides its origin at which a publication is in force or planned.
+ * Only the hub and the origin's kiosks know them. The caller owns the result. */
+struct json_t *publication_list_other_stations(struct store *store, const char *id);
 /* Known only where it was made. */
 size_t publication_terminals(struct store *store, const struct publication *origin,
                              struct arena *arena, const struct publication_terminal **out);

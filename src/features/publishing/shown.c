@@ -100,15 +100,37 @@ static void add_station(struct store *store, const struct publication *origin, c
     query_end(query);
 }
 
+/* Returns [[STATION, STATE, LEFT_OUT]…] for the publication's stations besides its origin, or NULL
+ * if the store does not have the origin's row. The caller owns the result. */
+static json_t *read_others(struct store *store, const char *id)
+{
+    struct query *query = db_query(
+        store->db, "SELECT others FROM publication WHERE op = ?1 AND station = origin", "s", id);
+    json_t *stations = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    query_end(query);
+    return stations;
+}
+
+json_t *publication_list_other_stations(struct store *store, const char *id)
+{
+    json_t *others = read_others(store, id), *stations = json_array();
+    for (size_t i = 0; i < json_array_size(others); i++) {
+        const json_t *one = json_array_get(others, i);
+        const char *state = json_string_value(json_array_get(one, 1));
+        if (state != NULL && (str_equal(state, publication_state_word(PUBLICATION_IN_FORCE)) ||
+                              str_equal(state, publication_state_word(PUBLICATION_PLANNED)))) {
+            json_array_append(stations, json_array_get(one, 0));
+        }
+    }
+    json_decref(others);
+    return stations;
+}
+
 size_t publication_terminals(struct store *store, const struct publication *origin,
                              struct arena *arena, const struct publication_terminal **out)
 {
     struct terminals terminals = {.arena = arena};
-    struct query *query =
-        db_query(store->db, "SELECT others FROM publication WHERE op = ?1 AND station = origin",
-                 "s", origin->id);
-    json_t *stations = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
-    query_end(query);
+    json_t *stations = read_others(store, origin->id);
     if (stations != NULL) {
         json_array_insert_new(stations, 0,
                               json_pack("[s, s, i]", origin->station,

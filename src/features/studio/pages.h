@@ -29,7 +29,7 @@
     X(when)     /* … from or until which day */                                                  \
     X(records)  /* records.c: what was published */                                                \
     X(record)   /* … one of them */                                                              \
-    X(back)     /* … the warnings before one is taken back */                                    \
+    X(back)     /* … what taking one back will change */                                         \
     X(close)    /* timetable.c: the days on which a room is closed */                              \
     X(activity) /* new_activity.c */
 
@@ -130,11 +130,11 @@ void notice_dates_put_offers(struct maker *maker);
 /* Offers to hold the room for each event that only names one as its place. */
 void event_rooms_put_offers(struct maker *maker);
 /* Shows what the review would warn of if a draft did the same as a take-back of this publication.
- * Returns whether there is any warning. */
-bool review_put_back_warnings(struct maker *maker, const struct publication *publication);
+ */
+void review_put_back_warnings(struct maker *maker, const struct publication *publication);
 /* records_drafts.c: lists the drafts besides the open one. */
 void records_put_drafts(struct maker *maker);
-/* Names a programme that the edits stop or restart, or else the first edit that is worth a word,
+/* Names the programmes that the edits stop or restart, or else the first edit that is worth a word,
  * and says how many edits there are. */
 const char *records_summarise(struct maker *maker, const json_t *edits);
 #endif

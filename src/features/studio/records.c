@@ -1,4 +1,5 @@
-/* What was published: how each stands, which terminals show it, and the way back. */
+/* Makes the pages of the publication history. They show the state of each publication and the
+ * kiosks that have it, and let staff revert it. */
 #include <string.h>
 
 #include "base/str.h"
@@ -32,22 +33,9 @@ static const struct record *find_record(const struct studio *studio, const char 
     return NULL;
 }
 
-/* A trial is too slow for each drawing of the button, so the touch looks for warnings. */
 static void take_back(struct doing *doing, const struct studio_deed *deed)
 {
-    struct studio *studio = doing->studio;
-    struct maker unseen = {.studio = studio,
-                           .lang = doing->lang,
-                           .arena = doing->arena,
-                           .wording = {studio->features, studio->copy, doing->lang,
-                                       studio_today(studio), doing->arena}};
-    if (!str_equal(doing->place.page, "back") &&
-        (review_put_back_warnings(&unseen, &find_record(studio, deed->word)->publication) ||
-         studio->back->needs_completion)) {
-        doing->next = FORMAT(doing, "back/_/%s", deed->word);
-    } else {
-        records_send(studio, OP_EDIT_BACK, deed->word);
-    }
+    records_send(doing->studio, OP_EDIT_BACK, deed->word);
 }
 
 static void take_with_days(struct studio *studio, const char *edits, const struct publication *from)
@@ -88,12 +76,17 @@ const char *records_summarise(struct maker *maker, const json_t *edits)
          i++) {
         first = edit_at(edits, i);
     }
-    for (size_t i = json_array_size(edits); i-- > 0;) {
+    size_t n = edits_count(edits), switches_n = 0;
+    const char **switches = arena_array(maker->arena, n, sizeof *switches);
+    for (size_t i = 0; i < json_array_size(edits) && switches_n < n; i++) {
         struct edit edit = edit_at(edits, i);
-        first = is_switch(&edit) ? edit : first;
+        if (is_switch(&edit)) {
+            switches[switches_n++] = words_of_edit(&maker->wording, &edit).what;
+        }
     }
-    size_t n = edits_count(edits);
-    const char *what = n > 0 ? words_of_edit(&maker->wording, &first).what : NULL;
+    const char *what = switches_n > 0 ? text_join(maker->arena, maker->lang, switches, switches_n)
+                       : n > 0        ? words_of_edit(&maker->wording, &first).what
+                                      : NULL;
     return n > 1 ? TF(maker, MSG_STUDIO_AND_MORE, what, TN(maker, n)) : what;
 }
 
@@ -298,7 +291,7 @@ static bool was_built_on(const struct studio *studio, const struct edit *edit)
 {
     const json_t *current = copy_holder(studio->base, &edit->thing);
     if (edit->was != NULL || edit->thing.key[0] != '\0' || edit->thing.item[0] != '\0' ||
-        current == NULL) {
+        current == NULL || thing_kind(&edit->thing) == CONTENT_ORIGIN) {
         return false;
     }
     json_t *versions[] = {json_copy((json_t *)edit->now), json_copy((json_t *)current)};
@@ -312,45 +305,28 @@ static bool was_built_on(const struct studio *studio, const struct edit *edit)
     return was;
 }
 
-static bool loses_later_edits(const struct studio *studio, const json_t *edits)
-{
-    bool does = false;
-    for (size_t i = 0; i < json_array_size(edits); i++) {
-        struct edit edit = edit_at(edits, i);
-        does = does || was_built_on(studio, &edit);
-    }
-    return does;
-}
-
-/* One touch; but who may lose a booking by it is asked about first. */
-static struct outline_part way_back(struct maker *maker, const struct publication *publication,
-                                    const json_t *edits)
-{
-    if ((publication->state == PUBLICATION_IN_FORCE || publication->state == PUBLICATION_PLANNED) &&
-        (concerns_guests(edits, true) || loses_later_edits(maker->studio, edits)) &&
-        !str_equal(maker->place.page, "back")) {
-        return (struct outline_part){.icon = "undo",
-                                     .go = FORMAT(maker, "back/_/%s", publication->id)};
-    }
-    return (struct outline_part){.icon = "undo",
-                                 .is_final = true,
-                                 .deed = DEED(maker, .run = take_back, .word = publication->id)};
-}
-
+/* A take-back happens only on the page "back", which shows what it will change. */
 static void put_way_back(struct maker *maker, const struct publication *publication,
-                         const json_t *edits, enum outline_part_kind kind)
+                         enum outline_part_kind kind)
 {
-    bool goes_back = can_go_back(publication);
-    struct outline_part end =
-        goes_back ? way_back(maker, publication, edits)
-                  : (struct outline_part){
-                        .icon = "redo",
-                        .deed = DEED(maker, .run = records_take_again, .word = publication->edits)};
-    end.kind = kind;
-    end.state = maker->studio->body.len > 0 ? OUTLINE_DISABLED : OUTLINE_PLAIN;
-    end.id = goes_back ? "back" : "again";
-    end.label = T(maker, goes_back ? MSG_STUDIO_TAKE_BACK : MSG_STUDIO_AGAIN);
-    end.is_aside = true;
+    struct outline_part end = {.kind = kind,
+                               .id = "back",
+                               .icon = "undo",
+                               .label = T(maker, MSG_STUDIO_TAKE_BACK),
+                               .state =
+                                   maker->studio->body.len > 0 ? OUTLINE_DISABLED : OUTLINE_PLAIN,
+                               .is_aside = true};
+    if (!can_go_back(publication)) {
+        end.id = "again";
+        end.icon = "redo";
+        end.label = T(maker, MSG_STUDIO_AGAIN);
+        end.deed = DEED(maker, .run = records_take_again, .word = publication->edits);
+    } else if (str_equal(maker->place.page, "back")) {
+        end.is_final = true;
+        end.deed = DEED(maker, .run = take_back, .word = publication->id);
+    } else {
+        end.go = FORMAT(maker, "back/_/%s", publication->id);
+    }
     maker_put(maker, end);
 }
 
@@ -369,8 +345,9 @@ static void put_edits(struct maker *maker, const struct publication *publication
                       const json_t *edits)
 {
     maker_put_heading(maker,
-                      T(maker, publication->state == PUBLICATION_UNFIT ? MSG_LEFTOVER_HEAD_MEANT
-                                                                       : MSG_STUDIO_WHAT));
+                      T(maker, publication->state == PUBLICATION_UNFIT  ? MSG_LEFTOVER_HEAD_MEANT
+                               : publication->state == PUBLICATION_BACK ? MSG_STUDIO_WHAT_WENT_BACK
+                                                                        : MSG_STUDIO_WHAT));
     if (str_equal(publication->edits, "[]")) {
         maker_put_note(maker, OUTLINE_INFO, T(maker, MSG_LEFTOVER_ABSORBED), NULL);
     }
@@ -385,7 +362,7 @@ static void put_record(struct maker *maker, const struct record *record, const j
     maker_put_news(maker);
     maker_put(maker, standing_of(maker, record));
     if (can_go_back(publication)) { /* The main button would be where 发布 has just been. */
-        put_way_back(maker, publication, edits, OUTLINE_TOOL);
+        put_way_back(maker, publication, OUTLINE_TOOL);
     }
     if (publication->ends_at != 0 && can_go_back(publication)) {
         maker_put_note(maker, OUTLINE_INFO,
@@ -407,7 +384,7 @@ static void put_record(struct maker *maker, const struct record *record, const j
     leftovers_put(maker, publication);
     put_edits(maker, publication, edits);
     if (!can_go_back(publication)) {
-        put_way_back(maker, publication, edits, OUTLINE_MAIN);
+        put_way_back(maker, publication, OUTLINE_MAIN);
     }
 }
 
@@ -456,8 +433,8 @@ static void put_back_edits(struct maker *maker, const struct studio *trial, cons
         }
     }
     maker_put_heading(maker, T(maker, MSG_STUDIO_BACK_WHAT));
-    /* A programme from the wizard may have got its record with the stop, and then loses it again.
-     */
+    /* If the stop created the programme's record, the take-back deletes that record. list_edits
+     * omits such a deletion, so the restart is named here. */
     for (size_t i = 0; i < json_array_size(trial->edits); i++) {
         struct edit edit = edit_at(trial->edits, i);
         if (edit.now == NULL && json_object_get(edit.was, "stopped") != NULL) {
@@ -468,6 +445,30 @@ static void put_back_edits(struct maker *maker, const struct studio *trial, cons
     }
     list_edits(maker, trial->edits);
     maker->wording.copy = own->copy;
+}
+
+/* Names the other stations that the take-back changes. It reaches them only if a member of all
+ * stations makes it at the station where the publication was made. */
+static void put_back_elsewhere(struct maker *maker, const struct publication *publication)
+{
+    const struct studio *studio = maker->studio;
+    if (studio->member.station[0] != '\0' || !str_equal(publication->origin, studio->station)) {
+        return;
+    }
+    json_t *ids = publication_list_other_stations(studio->back->world.store, publication->id);
+    size_t n = json_array_size(ids);
+    const char **names = arena_array(maker->arena, n, sizeof *names);
+    for (size_t i = 0; i < n; i++) {
+        names[i] =
+            words_of_station(maker, maker_keep(maker, json_string_value(json_array_get(ids, i))));
+    }
+    if (n > 0) {
+        maker_put_note(
+            maker, OUTLINE_CAUTION,
+            TF(maker, MSG_STUDIO_BACK_ELSEWHERE, text_join(maker->arena, maker->lang, names, n)),
+            NULL);
+    }
+    json_decref(ids);
 }
 
 bool studio_make_back(struct maker *maker)
@@ -499,13 +500,18 @@ bool studio_make_back(struct maker *maker)
                 T(maker, MSG_STUDIO_BACK_LATER_LINE));
         }
     }
-    (void)review_put_back_warnings(maker, &record->publication);
+    put_back_elsewhere(maker, &record->publication);
+    review_put_back_warnings(maker, &record->publication);
     if (edits_count(trial->edits) > 0) {
         put_back_edits(maker, trial, edits);
-    } else { /* It has not begun, or later changes have replaced all of it. */
+    } else {
+        if (record->publication.state == PUBLICATION_IN_FORCE) {
+            maker_put_note(maker, OUTLINE_INFO, T(maker, MSG_STUDIO_BACK_NOTHING),
+                           T(maker, MSG_STUDIO_BACK_NOTHING_LINE));
+        }
         put_edits(maker, &record->publication, edits);
     }
-    put_way_back(maker, &record->publication, edits, OUTLINE_MAIN);
+    put_way_back(maker, &record->publication, OUTLINE_MAIN);
     json_decref(edits);
     return true;
 }

@@ -641,11 +641,10 @@ static void put_left_behind(struct maker *maker)
     put_stale_choices(maker);
 }
 
-bool review_put_back_warnings(struct maker *maker, const struct publication *publication)
+void review_put_back_warnings(struct maker *maker, const struct publication *publication)
 {
     const struct studio *own = maker->studio;
     size_t first = maker->page.n;
-    bool warns = false;
     maker->studio = studio_try_back(own, publication);
     maker->wording.copy = maker->studio->copy;
     maker_put_problems(maker, NULL);
@@ -654,11 +653,9 @@ bool review_put_back_warnings(struct maker *maker, const struct publication *pub
     put_left_behind(maker);
     for (size_t i = first; i < maker->page.n; i++) {
         maker->parts[i].go = NULL; /* There is no draft to correct. */
-        warns = warns || maker->parts[i].tone != OUTLINE_INFO;
     }
     maker->studio = own;
     maker->wording.copy = own->copy;
-    return warns;
 }
 
 static void put_cautions(struct maker *maker)

@@ -412,7 +412,7 @@ static void test_taking_back_an_early_publication(struct office *office, const c
     (void)office_studio(head);
     editor_do(head, "@records");
     CHECK(!editor_can(head, row));
-    editor_do(head, arena_printf(&office->arena, "earlier-records %s back", row));
+    editor_do(head, arena_printf(&office->arena, "earlier-records %s back back", row));
     CHECK_INT(head->verdict.code, VERDICT_ACCEPTED);
     CHECK(strcmp(json_word(office_find(office, "station", "demo"), "address"), "新址") != 0);
     station_settle(&office->world);

@@ -74,7 +74,7 @@ static void test_a_weekly_activity_is_published_and_taken_back(void)
                     "\"category\":\"together\",\"icon\":\"users\",\"station\":\"demo\","
                     "\"repeat\":{\"every\":\"week\",\"weekdays\":[\"tue\",\"thu\"],"
                     "\"skip_holidays\":true,\"from\":\"2026-11-24\"}}");
-    editor_do(li, "back back"); /* The studio asks first, because a visitor may have booked. */
+    editor_do(li, "back back");
     CHECK(find_published(&scene, "手机课") == NULL);
     end(&scene);
 }

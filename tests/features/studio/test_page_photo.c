@@ -134,7 +134,7 @@ static void test_a_take_back_restores_the_picture_that_was_replaced(void)
     CHECK(is_kept_after(&scene, LONG_DAYS, &first));
     CHECK(!is_kept_after(&scene, 0, &unused));
 
-    editor_do(&scene.editor, "back");
+    editor_do(&scene.editor, "back back");
     check_kiosks_show(&scene, &first);
     CHECK(is_kept_after(&scene, LONG_DAYS - 2, &second)); /* It can still be edited again. */
     CHECK(!is_kept_after(&scene, 2, &second));
@@ -241,7 +241,7 @@ static void test_the_picture_moves_to_another_hub_in_the_files(void)
     editor_do(&source.editor, "@daily list.notice new =停水 week review publish");
     export_and_load(&source, &target);
     check_kiosks_show(&target, &second);
-    editor_do(&target.editor, "back");
+    editor_do(&target.editor, "back back");
     check_kiosks_show(&target, &first);
     end(&target);
     end(&source);

@@ -71,7 +71,7 @@ static void test_published_and_back(void)
     CHECK_STR(station_tiles(world, 1, "demo"),
               "book services request report rooms policy community about tickets");
 
-    editor_do(li, "back");
+    editor_do(li, "back back");
     CHECK_STR(station_tiles(world, 0, "demo"), USUAL);
     station_settle(world);
     json_t *after = station_content(world, 1, "demo");
@@ -378,7 +378,7 @@ static void test_other_stations(void)
     CHECK_STR(station_name(world, HILL_KIOSK, "hill", "report"), "随手报");
     CHECK_INT(store_catalogue(world->kiosks[HILL_KIOSK].store)->notices_len, 1);
     CHECK(editor_reads(li, "山坡驿站") && editor_reads(li, "1 处")); /* it has no tile for rooms */
-    editor_do(li, "back");
+    editor_do(li, "back back");
     station_settle(world);
     CHECK_STR(station_name(world, HILL_KIOSK, "hill", "report"), "报修");
     CHECK_INT(store_catalogue(world->kiosks[HILL_KIOSK].store)->notices_len, 0);

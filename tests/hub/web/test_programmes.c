@@ -132,9 +132,8 @@ static void add(const char *key)
 
 static void take_back(void)
 {
-    if (strstr(head.html, "/back/_/") != NULL) { /* It asks first if people may have booked. */
-        look(&head, FORMAT("/studio/%s/back/_/%s", station, strrchr(head.address, '/') + 1));
-    }
+    CHECK(strstr(head.html, "/back/_/") != NULL);
+    look(&head, FORMAT("/studio/%s/back/_/%s", station, strrchr(head.address, '/') + 1));
     press(&head, "data-part=\"back\"", "part=back");
     CHECK(says(&head, "已撤回"));
 }

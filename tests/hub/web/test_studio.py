@@ -116,6 +116,8 @@ class StudioTest(PageTest):
         self.hub.ctl("retire", self.hub.rows("SELECT id FROM kiosk")[0]["id"])
         browser.wait("!document.body.innerText.includes('not updated yet')")
         self.press("back")
+        self.assertIn("What reverting will change", browser.text())
+        self.press("back")
         self.assertEqual((self.content("menu"), self.content("notice")), before)
 
         browser.go("")

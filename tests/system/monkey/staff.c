@@ -101,7 +101,7 @@ static void run_errand(struct monkey *monkey)
         {"staff.stock", "receipts.winter-parcels", "receipts.print"},
         {"staff.off", "off.undo"},
         {"staff.jot", "key.a", "form.next"},
-        {"staff.studio", "tile.report", "later", "review", "publish", "back"},
+        {"staff.studio", "tile.report", "later", "review", "publish", "back", "back"},
         {"staff.studio", "tile.rooms", "hide", "monday", "review", "publish"},
         {"staff.studio", "tile.book", "rename", "key.a", "key.space"},
         {"staff.studio", "notices", "new", "key.a", "key.space", "key.done", "week"},

@@ -23,7 +23,8 @@ class Notices(test_programmes.StationTest):
         return self.open("content/notice/edit/" + notice["id"])
 
     def take_back(self, page):
-        submit(self.client, page, 'data-part="back"')
+        link, = (one for one in page.links if "/back/_/" in one)
+        submit(self.client, self.client.get(link), 'data-part="back"')
 
     def a_long_sentence_is_taken_and_its_days_are_checked(self):
         sentence = "大后天上午八点到下午四点北区大门口修路，请大家从东门绕行，给您添麻烦了"

@@ -60,7 +60,8 @@ class StationTest(MemberTest):
 
     def start(self, key, facts=None):
         page = self.open("programmes/" + key)
-        self.publish(submit(self.client, page, 'class="ask"', facts) if facts else page, "adopt")
+        page = submit(self.client, page, 'class="ask"', facts) if facts else page
+        return self.publish(page, "adopt")
 
     def stop(self, key, says="随时可以再开"):
         return self.publish(expect(self.open(f"programmes/{key}/stop"), says), "stop")
@@ -289,6 +290,69 @@ class Returning(StationTest):
         self.assertEqual(self.list_states(), ["booked"])
         self.assertIn(f"service/{self.own.id}-law-advice", self.read_objects())
 
+    def open_back(self, publication):
+        return self.client.get(f"/counter/studio/{self.own.id}/back/_/{publication}")
+
+    def test_taking_back_an_addition_is_like_never_having_added(self):
+        self.begin(stations.CENTRE)
+        pumps, umbrellas = "lendables.pumps", "lendables.umbrellas"
+        both = self.read_objects()
+        self.stop(umbrellas)
+        neither = self.read_objects()
+        self.start(umbrellas)
+
+        added = self.start(pumps)
+        self.stop(umbrellas)
+        self.manager.take_back(added)
+        self.assertEqual(self.read_objects(), neither)
+        self.start(umbrellas)
+        self.assertEqual(self.read_objects(), both)
+
+        for key in (pumps, "amenities.fridge", "series.choir"):
+            facts = {f"f.{key}.{name}": fact for name, fact in FACTS.get(key, {}).items()}
+            added = self.start(key, facts)
+            running = self.read_objects()
+            self.stop(key)
+            stopped = self.read_objects()
+            expect(self.open_back(added), "撤回不会改变本站现在的内容")
+            self.manager.take_back(added)
+            self.assertEqual(self.read_objects(), stopped)
+            self.start(key)
+            self.assertEqual(self.read_objects(), running)
+        self.hub.ctl("rebuild")
+        self.assertEqual(self.read_objects(), running)
+
+    def test_a_take_back_names_the_other_stations_that_it_changes(self):
+        self.begin(stations.CENTRE)
+        second = stations.answer_wizard(self.client, stations.POINT)
+        studio = f"/counter/studio/{self.own.id}/"
+        submit(self.client, self.client.get(studio + "home"), 'data-part="hide.tickets"')
+        submit(self.client, self.client.get(studio + "where"), 'data-part="all"')
+        made = self.manager.publish(self.client.get(studio + "review"))
+        expect(self.open_back(made), "这些驿站也会一起撤回：河西服务点")
+        there = self.client.get(f"/counter/studio/{second}/back/_/{made}")
+        self.assertNotIn("一起撤回", text(expect(there, "撤回后会这样改")))
+
+    def test_an_offline_take_back_does_not_reverse_a_stop_that_it_has_not_seen(self):
+        self.begin(stations.CENTRE)
+        first = self.stop("services.law-advice")
+        self.kiosk = self.own.start_kiosk()
+        self.sign_in(self.kiosk, self.own.badge, self.own.pin)
+        self.kiosk.wait_handed_over()
+        self.kiosk.stop()
+        self.stop(APPOINTMENTS)
+        stopped = self.read_objects()
+        self.hub.stop()
+        self.kiosk.start()
+        self.sign_in(self.kiosk, self.own.badge, self.own.pin)
+        self.tap("staff.studio", "records", "back." + first, "back")
+        self.hub.start()
+        self.kiosk.reconnect()
+        self.kiosk.wait_handed_over()
+        self.client.sign_in(self.own.manager)
+        self.assertRegex(text(self.client.get("/counter")), "没有全部改回去[^<]*法律咨询")
+        self.assertEqual(self.read_objects(), stopped)
+
     def test_a_take_back_shows_all_that_comes_and_goes(self):
         self.begin(stations.CENTRE)
         self.start("lendables.pumps")
@@ -297,16 +361,16 @@ class Returning(StationTest):
             stops = [self.stop(key) for key in keys]
             for stop in stops:
                 before = read_content(self.hub)
-                page = text(self.client.get(f"/counter/studio/{self.own.id}/back/_/{stop}"))
+                page = text(self.open_back(stop))
                 self.manager.take_back(stop)
-                self.assertNotIn("已经删掉的一项", page)
+                self.assertNotRegex(page, "已经删掉的一项|整个删掉")
                 for words in list_changes(before, read_content(self.hub)):
                     self.assertRegex(page, words, keys)
 
     def test_a_kiosk_leaves_a_take_back_that_it_cannot_foresee_to_the_desk(self):
         self.begin(stations.CENTRE)
         first, second = self.stop("services.law-advice"), self.stop(APPOINTMENTS)
-        expect(self.client.get(f"/counter/studio/{self.own.id}/back/_/{first}"), "一起再开")
+        expect(self.open_back(first), "一起再开")
         stopped = self.read_objects()
         self.kiosk = self.own.start_kiosk()
         self.sign_in(self.kiosk, self.own.badge, self.own.pin)

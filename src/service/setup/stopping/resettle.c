@@ -40,8 +40,49 @@ static json_t *switch_programme(const struct installer *ended, const json_t *con
     return changed;
 }
 
+static bool stays_stopped(const json_t *undoing, const json_t *record)
+{
+    const struct thing thing = {content_kind_word(CONTENT_ORIGIN), json_word(record, "id"), "", ""};
+    return json_object_get(json_array_get(undoing, edits_find(undoing, &thing)), UNDOING_STAYS) !=
+           NULL;
+}
+
+/* A programme that has gone may have been the last running one behind a tile or a page. Repeating
+ * any earlier stop removes those too, and keeps them for a restart. The caller owns the result. */
+static json_t *remove_unused(const struct installer *ended)
+{
+    const char *name;
+    json_t *record, *records = origin_gather(ended->content), *changed = NULL;
+    json_object_foreach(records, name, record)
+    {
+        if (changed == NULL && is_stopped(ended->content, name)) {
+            changed =
+                switch_programme(ended, ended->content, record, json_word(record, "stopped_by"));
+            (void)copy_set(changed,
+                           &(struct thing){content_kind_word(CONTENT_ORIGIN),
+                                           json_word(record, "id"), "", "stopped"},
+                           json_object_get(record, "stopped"));
+        }
+    }
+    json_t *edits =
+        changed != NULL ? edits_between(ended->examples->features, ended->content, changed) : NULL;
+    bool removes = false;
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct thing thing = edit_at(edits, i).thing;
+        removes = removes || thing_kind(&thing) != CONTENT_ORIGIN;
+    }
+    json_t *result = json_copy(removes ? changed : (json_t *)ended->content);
+    json_decref(edits);
+    json_decref(changed);
+    json_decref(records);
+    return result;
+}
+
 json_t *resettle_content(const struct installer *ended, const json_t *undoing, bool is_taken_back)
 {
+    if (json_array_size(undoing) == 0) {
+        return remove_unused(ended);
+    }
     json_t *content = json_copy((json_t *)ended->content), *record;
     completion_apply(content, undoing);
     json_t *records = origin_gather(content);
@@ -49,7 +90,7 @@ json_t *resettle_content(const struct installer *ended, const json_t *undoing, b
     json_object_foreach(records, name, record)
     {
         bool stops = is_stopped(ended->content, name);
-        if (stops == is_stopped(content, name)) {
+        if (stops == is_stopped(content, name) || stays_stopped(undoing, record)) {
             continue;
         }
         const char *by =
@@ -120,10 +161,11 @@ static void run_due(struct store *store, const struct due_row *due, instant now)
     }
     const char *station = json_word(request, "station");
     json_t *content = publication_read_content(store, station);
-    json_t *settled = resettle_station(store, station, content, json_object_get(request, "undoing"),
+    const json_t *undoing = json_object_get(request, "undoing");
+    json_t *settled = resettle_station(store, station, content, undoing,
                                        json_is_true(json_object_get(request, "is_taken_back")),
                                        day_of_instant(now));
-    if (settled != NULL) {
+    if (settled != NULL && (json_array_size(undoing) > 0 || !json_equal(content, settled))) {
         completion_submit(store, due, station, content, settled, now);
     }
     json_decref(settled);

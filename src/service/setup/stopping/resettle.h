@@ -8,8 +8,8 @@
 
 /* `ended` has begun on the content that the end has left, and `undoing` is from
  * completion_list_undoing. A programme stays as it was if changing it would reverse a later
- * decision about another one. Taking back a stop is itself the latest decision, so it restarts the
- * programmes that are needed. The caller owns the result. */
+ * decision about another one. Taking back a stop at the hub is itself the latest decision, so it
+ * restarts the programmes that are needed. The caller owns the result. */
 json_t *resettle_content(const struct installer *ended, const json_t *undoing, bool is_taken_back);
 /* The same with the shipped examples and the hub's store. Returns NULL, and logs why, if the result
  * would have errors; the content then stays as the end has left it. */

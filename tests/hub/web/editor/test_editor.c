@@ -360,10 +360,12 @@ static const char *list_tiles(enum visitor visitor)
 
 static void take_back(struct browser *browser)
 {
-    for (int n = 0; n < 2 && strstr(browser->html, "data-part=\"back\"") != NULL; n++) {
-        submit(browser, "data-part=\"back\"", "part=back");
-        arrive(browser);
-    }
+    char link[256] = "";
+    const char *at = strstr(browser->html, "/back/_/");
+    CHECK(at != NULL && sscanf(at, "%200[^\"]", link) == 1);
+    go(browser, arena_printf(&arena, "/studio/demo%s", link));
+    submit(browser, "data-part=\"back\"", "part=back");
+    arrive(browser);
 }
 
 static void test_a_tile_gets_its_place(void)
