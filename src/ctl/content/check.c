@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "core/content/catalogue/swallowed.h"
+#include "core/content/catalogue/closure_losses.h"
 #include "core/content/catalogue/unkept.h"
 #include "core/crypto/env_real.h"
 #include "core/i18n/text.h"
@@ -51,11 +51,12 @@ static void print_unkept(const struct catalogue *catalogue, const char *dir, enu
 {
     for (size_t i = 0; i < catalogue->stations_len; i++) {
         const struct station *station = &catalogue->stations[i];
-        for (const struct swallowed *one = swallowed_list(NULL, catalogue, station->id, 0, arena);
+        for (const struct closure_loss *one =
+                 closure_list_losses(NULL, catalogue, station->id, 0, arena);
              one != NULL; one = one->next) {
             printf("%s: %s: %s\n", dir, station->id,
-                   text_fmt(arena, lang, MSG_CLOSURE_SWALLOWS_FILE, swallowed_say(one, lang, arena),
-                            one->closure->id));
+                   text_fmt(arena, lang, MSG_CLOSURE_SWALLOWS_FILE,
+                            closure_say_loss(one, lang, arena), one->closure->id));
         }
         for (size_t k = 0; k < catalogue->requests_len; k++) {
             /* Any week will do that has no dated duties. */

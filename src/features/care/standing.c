@@ -70,7 +70,7 @@ static void count_register(struct store *store, struct tally *tally, const struc
     for (size_t i = 0; is_news && person->state == PERSON_HERE && i < tally->out->dues_len; i++) {
         struct care_due *due = &tally->out->dues[i];
         if (due->kind->way == CARE_BY_CALL || due->kind->way == CARE_BY_CURTAIN) {
-            due->day = later_of(due->day, day + 1);
+            due->day = later_day(due->day, day + 1);
         }
     }
     bool is_back = is_news && is_resting && person->state == PERSON_HERE;
@@ -307,8 +307,8 @@ static day_number find_unkept(const struct tally *tally, day_number today)
     for (size_t i = 0; standing->stay.since == 0 && i < standing->dues_len; i++) {
         const struct care_due *due = &standing->dues[i];
         bool is_curtain = due->kind->way == CARE_BY_CURTAIN;
-        day_number day = is_curtain ? later_of(day_of_instant(missed_at(due)), home_on + 1)
-                                    : later_of(due->day, home_on);
+        day_number day = is_curtain ? later_day(day_of_instant(missed_at(due)), home_on + 1)
+                                    : later_day(due->day, home_on);
         bool is_unkept = is_curtain ? today > day
                                     : due->kind->way != CARE_BY_CALL && standing->failed_on == 0 &&
                                           today - day > UNKEPT_VISIT_DAYS &&
@@ -387,7 +387,7 @@ static void put_off_dues(struct care_standing *out, day_number today)
 {
     for (size_t i = 0; i < out->dues_len; i++) {
         struct care_due *due = &out->dues[i];
-        due->day = later_of(due->day, out->place == CARE_IN_HOSPITAL ? today + 1 : due->since);
+        due->day = later_day(due->day, out->place == CARE_IN_HOSPITAL ? today + 1 : due->since);
     }
 }
 

@@ -27,7 +27,7 @@ static day_number next_due(const struct tally *tally, const struct care_due *due
         return is_same || way != CARE_BY_VISIT ? entry->day + every : back;
     case CARE_PHONED:
         return way == CARE_BY_CALL ? entry->day + every
-               : is_same           ? later_of(back, entry->day + (every + 1) / 2)
+               : is_same           ? later_day(back, entry->day + (every + 1) / 2)
                                    : back;
     case CARE_NO_ANSWER:
         return is_same && !is_absent(tally, entry->day) ? least(due->day, entry->day) : due->day;
@@ -38,14 +38,14 @@ static day_number next_due(const struct tally *tally, const struct care_due *due
         return way == CARE_BY_CALL || way == CARE_BY_CURTAIN ? entry->day + 1
                                                              : least(due->day, entry->day + 1);
     case CARE_AWAY:
-        return later_of(back, end_of_absence(entry));
+        return later_day(back, end_of_absence(entry));
     case CARE_HOSPITAL:
-        return later_of(back, entry->day + CARE_STAY_DAYS);
+        return later_day(back, entry->day + CARE_STAY_DAYS);
     case CARE_MOVED: /* until a terminal hears it of the register */
         return entry->day + CARE_REACH_DAYS;
     case CARE_OPEN:
     case CARE_SHUT:
-        return is_same ? later_of(due->day, entry->day + every) : due->day;
+        return is_same ? later_day(due->day, entry->day + every) : due->day;
     default:
         return due->day;
     }
@@ -131,10 +131,10 @@ instant care_tally_find_limit(const struct tally *tally)
     /* Nobody was asked before the file was opened here, or before the watch began. */
     day_number first = day_of_instant(tally->file->opened_at);
     const struct care_due *watch = call != NULL ? call : care_due_by(tally->out, CARE_BY_CURTAIN);
-    first = watch != NULL ? later_of(first, watch->since) : first;
+    first = watch != NULL ? later_day(first, watch->since) : first;
     return tally->stay.since == 0
                ? 0
-               : instant_of_day(later_of(tally->stay.told_on + CARE_STAY_DAYS, first + 1),
+               : instant_of_day(later_day(tally->stay.told_on + CARE_STAY_DAYS, first + 1),
                                 CARE_CONFIRM_BY_S);
 }
 
@@ -240,7 +240,7 @@ static void count_contact_in_absence(struct tally *tally, const struct entry *en
     tally->is_evacuated = before.is_evacuated;
     tally->doubt_on = entry->says == CARE_SAYS_NOTHING ? entry->day : 0;
     for (size_t i = 0; i < tally->out->dues_len; i++) {
-        tally->out->dues[i].day = later_of(tally->out->dues[i].day, before.rests_until);
+        tally->out->dues[i].day = later_day(tally->out->dues[i].day, before.rests_until);
     }
 }
 
@@ -281,6 +281,6 @@ void care_tally_count(struct tally *tally, const struct entry *entry)
     for (size_t i = 0; is_discharge && i < tally->out->dues_len; i++) {
         struct care_due *due = &tally->out->dues[i];
         due->day =
-            due->kind->way == CARE_BY_CURTAIN ? later_of(due->day, entry->day + 1) : due->day;
+            due->kind->way == CARE_BY_CURTAIN ? later_day(due->day, entry->day + 1) : due->day;
     }
 }

@@ -40,7 +40,7 @@ static inline int32_t least(int32_t a, int32_t b)
     return a < b ? a : b;
 }
 
-static inline day_number later_of(day_number a, day_number b)
+static inline day_number later_day(day_number a, day_number b)
 {
     return a > b ? a : b;
 }
@@ -61,7 +61,7 @@ static inline struct care_stay begin_stay(day_number day, instant at)
 /* Nothing is missed on the day on which the care was agreed. */
 static inline instant missed_at(const struct care_due *due)
 {
-    return instant_of_day(later_of(due->day, due->since + 1), due->kind->until_s);
+    return instant_of_day(later_day(due->day, due->since + 1), due->kind->until_s);
 }
 
 void care_tally_count(struct tally *tally, const struct entry *entry);

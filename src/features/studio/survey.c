@@ -1,15 +1,15 @@
 #include "features/studio/survey.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/closure_losses.h"
 #include "core/content/catalogue/presence.h"
-#include "core/content/catalogue/swallowed.h"
 
 static void note_closures(struct survey *survey)
 {
-    const struct swallowed *one = swallowed_list(
+    const struct closure_loss *one = closure_list_losses(
         survey->before, survey->after, survey->studio->station, survey->studio->now, survey->arena);
     for (; one != NULL; one = one->next) {
-        add_note(survey, swallowed_say(one, survey->lang, survey->arena),
+        add_note(survey, closure_say_loss(one, survey->lang, survey->arena),
                  one->is_regular
                      ? NULL
                      : text_get(survey->lang, one->is_duty ? MSG_CLOSURE_SWALLOWS_DUTY

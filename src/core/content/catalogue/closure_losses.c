@@ -1,4 +1,4 @@
-#include "core/content/catalogue/swallowed.h"
+#include "core/content/catalogue/closure_losses.h"
 
 #include "base/str.h"
 #include "core/content/catalogue/station_periods.h"
@@ -11,18 +11,18 @@ struct closure_search {
     instant from, until;
 };
 
-static void add_time(struct swallowed *one, instant at)
+static void add_time(struct closure_loss *one, instant at)
 {
     one->at = one->at == 0 || at < one->at ? at : one->at;
     one->last = at > one->last ? at : one->last;
 }
 
-static struct swallowed find_sessions(const struct closure_search *search,
-                                      const struct series *series)
+static struct closure_loss find_sessions(const struct closure_search *search,
+                                         const struct series *series)
 {
     const struct recurrence *days = &series->bookable.recurrence;
-    struct swallowed found = {series->name, .is_regular = days->kind != RECUR_DATES,
-                              .closure = search->notice};
+    struct closure_loss found = {series->name, .is_regular = days->kind != RECUR_DATES,
+                                 .closure = search->notice};
     struct session_walk walk = timetable_walk(search->after, series, day_of_instant(search->from),
                                               day_of_instant(search->until));
     while (timetable_next(&walk)) {
@@ -57,9 +57,9 @@ static bool had_shift(const struct catalogue *before, const struct duty *duty, d
     return false;
 }
 
-static struct swallowed find_shifts(const struct closure_search *search, const struct duty *duty)
+static struct closure_loss find_shifts(const struct closure_search *search, const struct duty *duty)
 {
-    struct swallowed found = {duty->name, .is_duty = true, .closure = search->notice};
+    struct closure_loss found = {duty->name, .is_duty = true, .closure = search->notice};
     if (!str_equal(duty->station, search->notice->station) || duty->attends == DUTY_BY_PHONE ||
         closure_ids_have(duty->during, search->notice->id)) {
         return found;
@@ -74,24 +74,24 @@ static struct swallowed find_shifts(const struct closure_search *search, const s
     return found;
 }
 
-static const struct swallowed *prepend(struct swallowed one, const struct swallowed *list,
-                                       struct arena *arena)
+static const struct closure_loss *prepend(struct closure_loss one, const struct closure_loss *list,
+                                          struct arena *arena)
 {
     if (one.at == 0) {
         return list;
     }
-    struct swallowed *kept = arena_alloc(arena, sizeof *kept);
+    struct closure_loss *kept = arena_alloc(arena, sizeof *kept);
     *kept = one;
     kept->next = list;
     return kept;
 }
 
-const struct swallowed *swallowed_list(const struct catalogue *before,
-                                       const struct catalogue *after, const char *station,
-                                       instant now, struct arena *arena)
+const struct closure_loss *closure_list_losses(const struct catalogue *before,
+                                               const struct catalogue *after, const char *station,
+                                               instant now, struct arena *arena)
 {
     const struct station *found = catalogue_find_station(after, station);
-    const struct swallowed *list = NULL;
+    const struct closure_loss *list = NULL;
     if (found == NULL) {
         return NULL;
     }
@@ -112,7 +112,7 @@ const struct swallowed *swallowed_list(const struct catalogue *before,
     return list;
 }
 
-const char *swallowed_say(const struct swallowed *one, enum lang lang, struct arena *arena)
+const char *closure_say_loss(const struct closure_loss *one, enum lang lang, struct arena *arena)
 {
     if (one->is_regular) {
         return text_fmt(arena, lang, MSG_CLOSURE_PAUSES, text_in(one->name, lang),
