@@ -64,7 +64,7 @@ class StudioTest(MemberTest):
         self.touch("nav.home", "staff.studio")
         self.touches = 0
         self.touch("records")
-        self.touch(here.settled().ids("back.")[0])
+        self.touch(here.settled().ids("back.")[0], "back")
         print("back in %d touches" % self.touches)
         tree = there.wait(lambda tree: tiles(tree) == self.usual, "the menu of before")
         self.assertEqual(tree.node("menu.report").name, "反映问题")
