@@ -137,7 +137,10 @@ static void test_published_and_taken_back(void)
     CHECK_INT(count("SELECT count(*) FROM op WHERE kind = 'edit'"), 1);
     CHECK_INT(count("SELECT count(*) FROM draft"), 0);
     CHECK_INT(renamed(), 1);
-    press(&head, "part=back");
+    const char *link = strstr(head.html, "/studio/demo/back/_/");
+    char path[100] = "";
+    CHECK(link != NULL && sscanf(link, "%99[^\"]", path) == 1);
+    go(&head, path);
     CHECK(says(&head, "没有一直显示的求助入口")); /* as in the review of this menu */
     press(&head, "part=back");
     CHECK(says(&head, "已撤回"));

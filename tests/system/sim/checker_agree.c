@@ -75,17 +75,20 @@ static const struct subject subjects[] = {
      " JOIN pool p ON p.session = s.id AND p.owner = 'hub'"
      " WHERE ?1 <> '' AND s.programme IN(SELECT id FROM content) ORDER BY 1",
      false},
-    /* The last of each kiosk: what went before stays at a terminal until the next one is told. */
+    /* The last of each kiosk: what went before stays at a terminal until the next one is told. Of
+     * two calls with the same time, the later one has closed the earlier. */
     {"calls",
      "SELECT hex(id) || ' ' || kiosk || ' ' || called_at || ' ' || coalesce(answered_at, '-') ||"
      " ' ' || answered_by || ' ' || " CALL_ENDED_AT " FROM call c WHERE id ="
-     " (SELECT id FROM call o WHERE o.kiosk = c.kiosk ORDER BY called_at DESC, id LIMIT 1)"
+     " (SELECT id FROM call o WHERE o.kiosk = c.kiosk "
+     "ORDER BY called_at DESC, closed_at DESC NULLS FIRST, id LIMIT 1)"
      " AND (SELECT k.station FROM kiosk k WHERE k.id = c.kiosk) ="
      " (SELECT h.station FROM kiosk h WHERE h.id = ?1)"
      " ORDER BY 1",
      "SELECT hex(id) || ' ' || kiosk || ' ' || called_at || ' ' || coalesce(answered_at, '-') ||"
      " ' ' || answered_by || ' ' || " CALL_ENDED_AT " FROM call c WHERE ?1 <> '' AND id ="
-     " (SELECT id FROM call o WHERE o.kiosk = c.kiosk ORDER BY called_at DESC, id LIMIT 1)"
+     " (SELECT id FROM call o WHERE o.kiosk = c.kiosk "
+     "ORDER BY called_at DESC, closed_at DESC NULLS FIRST, id LIMIT 1)"
      " ORDER BY 1",
      false},
     {"cards",

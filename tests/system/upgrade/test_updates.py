@@ -59,8 +59,10 @@ class UpdatesTest(KeptTest):
             count = len(manager.list_waiting())
             publications, left_out = manager.take_all()
             print(f"{station}: {count} updates in {len(publications)} publications")
-            # These two releases' home screen for seniors has no room for both of its new tiles.
-            is_full = FACTS["commit"].startswith(("8f451ba1", "980583e1")) and station == "demo"
+            # These releases' home screen for seniors has twelve tiles, but none for reports. An
+            # update removes no tile, so it has no room for that one.
+            is_full = station == "demo" and FACTS["commit"].startswith(
+                ("9652cf89", "78d5200c", "110ee341", "8f451ba1", "980583e1"))
             self.assertEqual(["放不下 13 项" in one for one in left_out], [True] * is_full, left_out)
             self.assertEqual(manager.list_waiting(), set())
             made += [(station, one) for one in publications]
