@@ -5,8 +5,10 @@ file(GLOB_RECURSE catalogues CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/lang
 list(TRANSFORM catalogues REPLACE "/[^/]*$" "" OUTPUT_VARIABLE catalogue_folders)
 list(REMOVE_DUPLICATES catalogue_folders)
 list(SORT catalogue_folders)
+list(TRANSFORM catalogue_folders REPLACE ".*/" "" OUTPUT_VARIABLE subjects)
+list(TRANSFORM subjects REPLACE ".+" "${generated}/i18n/msg/\\0.h" OUTPUT_VARIABLE subject_headers)
 add_custom_command(
-  OUTPUT ${generated}/i18n/msg.c ${generated}/i18n/msg.h
+  OUTPUT ${generated}/i18n/msg.c ${generated}/i18n/msg.h ${subject_headers}
   COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/i18n/generate.py ${generated}/i18n
     ${catalogue_folders}
   DEPENDS i18n/generate.py ${catalogues}
@@ -15,7 +17,7 @@ add_custom_target(messages DEPENDS ${generated}/i18n/msg.c ${generated}/i18n/msg
 set(phrases ${PROJECT_SOURCE_DIR}/assets/lang/phrases.tsv)
 add_custom_command(OUTPUT ${generated}/phrases.c
   COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/i18n/generate.py --phrases
-    ${generated}/phrases.c ${phrases}
+    ${generated}/phrases.c ${phrases} ${subjects}
   DEPENDS i18n/generate.py ${phrases}
   VERBATIM)
 

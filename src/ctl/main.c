@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "base/version.h"
 #include "core/crypto/json_wipe.h"
+#include "core/i18n/msg/ctl.h"
 #include "core/i18n/text.h"
 #include "core/store/disk/location.h"
 #include "ctl/backups/postgres.h"

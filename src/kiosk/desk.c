@@ -1,6 +1,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/tickets.h"
 #include "core/i18n/text.h"
 #include "features/emergency/alarm.h"
 #include "features/help_calls/call.h"

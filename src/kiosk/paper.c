@@ -4,6 +4,8 @@
 
 #include "base/str.h"
 #include "core/crypto/keys.h"
+#include "core/i18n/msg/devices.h"
+#include "core/i18n/msg/tickets.h"
 #include "kiosk/layout/canvas.h"
 #include "kiosk/screens/screens.h"
 #include "lib/printer/slip.h"

@@ -1,4 +1,5 @@
 /* The HTML layer escapes each value for its place. */
+#include "core/i18n/msg/hall.h"
 #include "hub/html/components.h"
 #include "support/check.h"
 

@@ -4,6 +4,12 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/devices.h"
+#include "core/i18n/msg/riders.h"
+#include "core/i18n/msg/tickets.h"
+#include "core/i18n/msg/visits.h"
 #include "core/staff/envelope.h"
 #include "core/staff/member.h"
 #include "core/store/envelopes/open_envelope.h"

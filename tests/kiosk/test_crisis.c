@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/search.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/screens/browse/results.h"
 #include "kiosk/screens/player.h"

@@ -5,6 +5,11 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/devices.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/kiosk.h"
 #include "features/emergency/alarm_current.h"
 #include "features/sensors/device.h"
 #include "kiosk/app/screen.h"

@@ -1,5 +1,6 @@
 /* What bystanders hear of a ticket. tests/system/privacy listens for typed texts too. */
 #include "base/str.h"
+#include "core/i18n/msg/tickets.h"
 #include "kiosk/app/speak.h"
 #include "kiosk/visitor.h"
 

@@ -4,6 +4,9 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/riders.h"
+#include "core/i18n/msg/tickets.h"
 #include "core/staff/envelope.h"
 #include "features/notifications/channel.h"
 #include "features/notifications/notification.h"

@@ -2,6 +2,7 @@
 #include "support/check.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/common.h"
 #include "kiosk/accessibility/narrate.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/screens/player.h"

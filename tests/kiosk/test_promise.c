@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/phone.h"
+#include "core/i18n/msg/tickets.h"
 #include "core/i18n/text.h"
 #include "core/store/records/query.h"
 #include "features/help_calls/call.h"

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/groups.h"
+#include "core/i18n/msg/search.h"
 #include "kiosk/screens/browse/found.h"
 #include "kiosk/screens/browse/results.h"
 #include "kiosk/screens/dump.h"

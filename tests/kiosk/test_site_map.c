@@ -7,7 +7,8 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
-#include "core/i18n/table.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/text.h"
 #include "kiosk/screens/player.h"
 #include "lib/render/render.h"
 
@@ -55,7 +56,7 @@ static void check_view(void *ctx, const struct draw_list *list, const char *name
         if (point->kind == POINT_BUILDING) {
             (void)snprintf(text, sizeof text, "%d", (int)point->number);
         } else if (point->kind == POINT_HERE) {
-            str_copy(text, sizeof text, lang_table[viewer->lang][MSG_PLAN_HERE]);
+            str_copy(text, sizeof text, text_get(viewer->lang, MSG_PLAN_HERE));
         } else {
             continue;
         }

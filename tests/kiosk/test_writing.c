@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/forms.h"
 #include "core/i18n/text.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/app/screen.h"

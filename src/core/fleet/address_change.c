@@ -1,6 +1,7 @@
 #include "core/fleet/address_change.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/administration.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 

@@ -3,6 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/i18n/msg/devices.h"
+#include "core/i18n/msg/studio.h"
 #include "core/i18n/text.h"
 #include "core/store/store.h"
 

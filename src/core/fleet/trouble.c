@@ -9,6 +9,7 @@
 #include "base/crash_file.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/msg/devices.h"
 #include "core/i18n/text.h"
 #include "core/store/body.h"
 #include "lib/db/rehearsal.h"

@@ -1,5 +1,9 @@
 #include "core/i18n/booking_words.h"
 
+#include "core/i18n/msg/staff.h"
+#include "core/i18n/msg/tickets.h"
+#include "core/i18n/msg/timetable.h"
+
 const char *booking_say(enum lang lang, enum booking_status status)
 {
     return text_word(lang, "booking_state", booking_status_word(status));

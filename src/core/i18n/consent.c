@@ -1,5 +1,8 @@
 #include "core/i18n/consent.h"
 
+#include "core/i18n/msg/privacy.h"
+#include "core/i18n/msg/riders.h"
+
 enum { YEAR_DAYS = 365 };
 
 /* Each `who` says what core/domain/member.c and core/staff/complaint.c allow. */

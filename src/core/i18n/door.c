@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "core/i18n/msg/common.h"
 #include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 

@@ -3,7 +3,7 @@
 
 Usage: generate.py OUT_DIR FOLDER …   (each folder has a zh.po and an en.po)
        generate.py --sentences OUT.c FILE.po   (the table of src/ctl/common/say.h)
-       generate.py --phrases OUT.c FILE.tsv    (the table of phrase.h)
+       generate.py --phrases OUT.c FILE.tsv SUBJECT …   (the table of phrase.h)
 Every catalogue must have the same identifiers, no empty text, and the same placeholders {1} … {9}
 in each, and all keys that begin with the same word must be in one folder. Anything else
 stops the build with the file and the line.
@@ -15,6 +15,9 @@ import sys
 LANGUAGES = ('zh', 'en')  # in the order of enum lang
 STRING = re.compile(r'^(msgid|msgstr)?\s*"((?:[^"\\]|\\.)*)"\s*$')
 IDENTIFIER = re.compile(r'^[a-z0-9_]+(\.[a-z0-9_]+)+$')
+NOTICE = '/* Made from assets/lang; do not edit. */'
+SUBJECT_SIZE, SUBJECTS_MAX = 2048, 128
+Catalogue = dict[str, tuple[str, int]]
 PLACEHOLDER = re.compile(r'\{([1-9])\}')
 
 
@@ -92,8 +95,8 @@ def write(path, text):
 
 
 def read_folders(folders):
-    """One catalogue for each language, with the messages of all folders."""
-    merged = [{} for _ in LANGUAGES]
+    """{subject: its catalogue in each language}. A subject is named after its folder."""
+    subjects = {}
     homes = {}
     for folder in folders:
         paths = [os.path.join(folder, f'{language}.po') for language in LANGUAGES]
@@ -103,9 +106,50 @@ def read_folders(folders):
             group = key.split('.')[0]
             if homes.setdefault(group, folder) != folder:
                 fail(paths[0], line, f'{key}: the keys of {group} belong in {homes[group]}')
-        for whole, part in zip(merged, catalogues):
-            whole.update(part)
-    return merged
+        if len(catalogues[0]) > SUBJECT_SIZE:
+            fail(paths[0], 1, f'a folder may have {SUBJECT_SIZE} messages; divide this one')
+        subjects[os.path.basename(folder)] = catalogues
+    if len(subjects) > SUBJECTS_MAX:
+        fail(folders[-1], 1, f'there may be {SUBJECTS_MAX} folders of messages')
+    return subjects
+
+
+def write_header(out: str, name: str, lines: list[str]) -> None:
+    guard = 'CORE_I18N_' + re.sub(r'\W', '_', name).upper()
+    write(os.path.join(out, name), '\n'.join(
+        [NOTICE, f'#ifndef {guard}', f'#define {guard}', '', *lines, '', '#endif', '']))
+
+
+def write_headers(out: str, subjects: dict[str, list[Catalogue]]) -> None:
+    """Each subject has its own header and its own range of numbers. A new message therefore
+    recompiles only the files that use its subject."""
+    os.makedirs(os.path.join(out, 'msg'), exist_ok=True)
+    write_header(out, 'msg.h', [
+        f'enum {{ LANG_SUBJECT_SIZE = {SUBJECT_SIZE}, LANG_SUBJECTS_MAX = {SUBJECTS_MAX} }};',
+        'enum msg { MSG_COUNT = LANG_SUBJECT_SIZE * LANG_SUBJECTS_MAX };'])
+    for index, (subject, catalogues) in enumerate(subjects.items()):
+        write_header(out, f'msg/{subject}.h', [
+            f'#define {symbol(key)} {number}'
+            for number, key in enumerate(catalogues[0], index * SUBJECT_SIZE)])
+
+
+def write_tables(out: str, subjects: dict[str, list[Catalogue]]) -> None:
+    numbers = {}
+    source = [NOTICE, '#include "core/i18n/table.h"', '', 'const struct lang_row lang_rows[] = {']
+    starts = [0]
+    for index, catalogues in enumerate(subjects.values()):
+        for number, (key, (text, _)) in enumerate(catalogues[0].items(), index * SUBJECT_SIZE):
+            texts = ', '.join(c_string(entries[key][0]) for entries in catalogues)
+            holes = len(set(PLACEHOLDER.findall(text)))
+            source.append(f'    {{{c_string(key)}, {{{texts}}}, {holes}}},')
+            numbers[key] = number
+        starts.append(len(numbers))
+    source += ['};', f'const size_t lang_rows_len = {len(numbers)};', '',
+               'const unsigned lang_subject_starts[LANG_SUBJECTS_MAX + 1] = {']
+    source += [f'    {start},' for start in starts]
+    source += ['};', '', 'const enum msg lang_by_key[] = {']
+    source += [f'    {numbers[key]},' for key in sorted(numbers)]
+    write(os.path.join(out, 'msg.c'), '\n'.join(source + ['};', '']))
 
 
 def write_sentences(out, path):
@@ -117,7 +161,7 @@ def write_sentences(out, path):
             fail(path, line, 'the text is empty, or has other placeholders than the English one')
         if re.search(r'\{\+(?![1-9]\})', chinese) or not PLACEHOLDER.sub('', english).strip():
             fail(path, line, 'expected words, and placeholders such as {1} or {+1}')
-    source = ['/* Made from assets/lang; do not edit. */', '#include "ctl/common/say.h"', '',
+    source = [NOTICE, '#include "ctl/common/say.h"', '',
               'const struct ctl_sentence ctl_sentences[] = {']
     source += [f'    {{{c_string(english)}, {c_string(entries[english][0])}}},'
                for english in sorted(entries, key=lambda text: -len(PLACEHOLDER.sub('', text)))]
@@ -126,9 +170,10 @@ def write_sentences(out, path):
     write(out, '\n'.join(source))
 
 
-def write_phrases(out: str, path: str) -> None:
-    source = ['/* Made from assets/lang; do not edit. */', '#include "core/i18n/phrase.h"', '',
-              'const struct phrase phrase_table[] = {']
+def write_phrases(out: str, path: str, *subjects: str) -> None:
+    source = [NOTICE, '#include "core/i18n/phrase.h"']
+    source += [f'#include "core/i18n/msg/{subject}.h"' for subject in subjects]
+    source += ['', 'const struct phrase phrase_table[] = {']
     with open(path, encoding='utf-8') as file:
         for number, line in enumerate(file, 1):
             key, *words = line.rstrip('\n').split('\t')
@@ -147,28 +192,9 @@ def main():
     if sys.argv[1] == '--sentences':
         write_sentences(*sys.argv[2:])
         return
-    out, catalogues = sys.argv[1], read_folders(sys.argv[2:])
-    keys = list(catalogues[0])
-    header = ['/* Made from assets/lang; do not edit. */', '#ifndef CORE_I18N_MSG_H',
-              '#define CORE_I18N_MSG_H', '', 'enum msg {']
-    header += [f'    {symbol(key)},' for key in keys]
-    header += ['    MSG_COUNT', '};', '', '#endif', '']
-    source = ['/* Made from assets/lang; do not edit. */', '#include "core/i18n/table.h"', '',
-              'const char *const lang_table[LANG_COUNT][MSG_COUNT] = {']
-    for entries in catalogues:
-        source.append('    {')
-        source += [f'        {c_string(entries[key][0])},' for key in keys]
-        source.append('    },')
-    source += ['};', '', 'const char *const lang_keys[MSG_COUNT] = {']
-    source += [f'    {c_string(key)},' for key in keys]
-    source += ['};', '', 'const enum msg lang_by_key[MSG_COUNT] = {']
-    source += [f'    {symbol(key)},' for key in sorted(keys)]
-    source += ['};', '', 'const unsigned char lang_holes[MSG_COUNT] = {']
-    source += [f'    {len(set(PLACEHOLDER.findall(catalogues[0][key][0])))},' for key in keys]
-    source += ['};', '']
-    os.makedirs(out, exist_ok=True)
-    write(os.path.join(out, 'msg.h'), '\n'.join(header))
-    write(os.path.join(out, 'msg.c'), '\n'.join(source))
+    out, subjects = sys.argv[1], read_folders(sys.argv[2:])
+    write_headers(out, subjects)
+    write_tables(out, subjects)
 
 
 main()

@@ -2,6 +2,7 @@
 #ifndef CORE_I18N_HELPED_H
 #define CORE_I18N_HELPED_H
 
+#include "core/i18n/msg/tickets.h"
 #include "core/i18n/text.h"
 
 /* kind: of the event. helper: a name. Returns NULL if the visitor took the step alone. */

@@ -3,6 +3,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/hours.h"
 
 enum { EVERY_DAY = (1U << OPENING_HOLIDAYS) - 1, RUN_LEAST = 3 };
 

@@ -1,5 +1,10 @@
 #include "core/i18n/passed_words.h"
 
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/phone.h"
+#include "core/i18n/msg/requests.h"
+
 struct passed_words passed_say(struct arena *arena, enum lang lang, enum passed passed,
                                const char *party, instant comes_at, instant now)
 {

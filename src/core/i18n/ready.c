@@ -2,6 +2,7 @@
 
 #include <assert.h>
 
+#include "core/i18n/msg/staff.h"
 #include "core/i18n/phrase.h"
 
 static enum msg first_words(enum op_kind kind)

@@ -6,14 +6,26 @@
 
 #include "core/domain/calendar.h"
 #include "core/domain/phone.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/kiosk.h"
 #include "core/i18n/pattern.h"
 #include "core/i18n/phrase.h"
 #include "core/i18n/table.h"
 
+const struct lang_row *lang_get_row(enum msg msg)
+{
+    assert(msg < MSG_COUNT);
+    const unsigned *starts = &lang_subject_starts[msg / LANG_SUBJECT_SIZE];
+    unsigned row = starts[0] + msg % LANG_SUBJECT_SIZE;
+    assert(row < starts[1]);
+    return &lang_rows[row];
+}
+
 const char *text_get(enum lang lang, enum msg msg)
 {
-    assert(lang < LANG_COUNT && msg < MSG_COUNT);
-    return lang_table[lang][msg];
+    assert(lang < LANG_COUNT);
+    return lang_get_row(msg)->texts[lang];
 }
 
 /* “Today 14:30” within a sentence: English has capitals only at its beginning. */
@@ -23,8 +35,8 @@ static bool is_small_there(enum lang lang, const char *before, size_t len, const
     bool is_within = len >= 2 && before[len - 1] == ' ' && before[len - 2] != '.' &&
                      (unsigned char)before[len - 2] < 0x80;
     for (size_t i = 0; is_within && lang == LANG_EN && i < sizeof days / sizeof days[0]; i++) {
-        size_t day_len = strlen(lang_table[lang][days[i]]);
-        if (strncmp(arg, lang_table[lang][days[i]], day_len) == 0) {
+        size_t day_len = strlen(text_get(lang, days[i]));
+        if (strncmp(arg, text_get(lang, days[i]), day_len) == 0) {
             const char *rest = arg + day_len; /* what people wrote has other words there */
             rest += rest[0] == ',' && rest[1] == ' ';
             return rest[0] == '\0' || (rest[0] == ' ' && rest[1] >= '0' && rest[1] <= '9');
@@ -63,9 +75,8 @@ static const char *get_argument(const char *const *args, const char *hole)
 const char *text_fill(struct arena *arena, enum lang lang, enum msg msg, const char *const *args,
                       size_t args_len)
 {
-    assert(lang < LANG_COUNT && msg < MSG_COUNT);
-    assert(args_len == lang_holes[msg]);
-    return pattern_fill(arena, lang, lang_table[lang][msg], args);
+    assert(args_len == lang_get_row(msg)->holes);
+    return pattern_fill(arena, lang, text_get(lang, msg), args);
 }
 
 const char *pattern_fill(struct arena *arena, enum lang lang, const char *pattern,
@@ -123,11 +134,11 @@ static int compare_key(const char *key, const char *group, const char *word)
 const char *text_word(enum lang lang, const char *group, const char *word)
 {
     assert(lang < LANG_COUNT);
-    for (size_t low = 0, high = MSG_COUNT; low < high;) {
+    for (size_t low = 0, high = lang_rows_len; low < high;) {
         size_t middle = low + (high - low) / 2;
-        int order = compare_key(lang_keys[lang_by_key[middle]], group, word);
+        int order = compare_key(lang_get_row(lang_by_key[middle])->key, group, word);
         if (order == 0) {
-            return lang_table[lang][lang_by_key[middle]];
+            return text_get(lang, lang_by_key[middle]);
         }
         low = order < 0 ? middle + 1 : low;
         high = order < 0 ? high : middle;

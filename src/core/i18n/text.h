@@ -2,7 +2,8 @@
  * under identifiers ("home.greeting" is MSG_HOME_GREETING); the tables are made at build
  * time, which fails when a language lacks a message or has other placeholders. Static and
  * read-only, so any thread may use it. Content has texts of its own
- * (core/content/catalogue/catalogue.h). */
+ * (core/content/catalogue/catalogue.h). A file that names a message of the folder
+ * assets/lang/SUBJECT includes core/i18n/msg/SUBJECT.h. */
 #ifndef CORE_I18N_TEXT_H
 #define CORE_I18N_TEXT_H
 

@@ -1,5 +1,6 @@
 #include "core/i18n/titled_name.h"
 
+#include "core/i18n/msg/forms.h"
 #include "core/i18n/phrase.h"
 
 /* In UTF-8, the characters below this byte are Latin letters, digits and signs. */

@@ -4,6 +4,8 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/tables.h"
 #include "core/pages/steps.h"
 #include "core/parse/moment.h"
 

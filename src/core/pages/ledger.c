@@ -7,6 +7,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/register.h"
 #include "core/staff/member.h"
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"

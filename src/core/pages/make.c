@@ -5,6 +5,10 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/backups.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/tables.h"
 #include "core/pages/clerk.h"
 #include "core/pages/ledger.h"
 #include "core/pages/paging.h"

@@ -8,6 +8,8 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/crypto/keys.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/staff.h"
 #include "core/i18n/text.h"
 #include "core/store/body.h"
 

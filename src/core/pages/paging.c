@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/tables.h"
 #include "core/pages/steps.h"
 
 enum {

@@ -2,6 +2,9 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/tables.h"
 #include "core/pages/steps.h"
 #include "core/pages/table.h"
 

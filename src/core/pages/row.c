@@ -1,5 +1,7 @@
 #include "core/pages/row.h"
 
+#include "core/i18n/msg/teams.h"
+
 void row_add_heads(struct ledger_call *call, const enum msg *heads, size_t n)
 {
     for (size_t i = 0; call->is_browser && i < n; i++) {

@@ -1,4 +1,5 @@
 /* A table as a kiosk shows it: rows with a line and one button each. */
+#include "core/i18n/msg/tables.h"
 #include "core/pages/row.h"
 #include "core/pages/steps.h"
 

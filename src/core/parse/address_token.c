@@ -4,6 +4,7 @@
 
 #include "base/hash.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/register.h"
 #include "core/i18n/text.h"
 #include "core/parse/numerals.h"
 #include "core/parse/sign.h"

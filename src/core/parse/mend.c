@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "core/i18n/msg/content_checks.h"
 #include "core/i18n/text.h"
 #include "core/parse/sign.h"
 

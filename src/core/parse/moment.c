@@ -4,6 +4,9 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/content_checks.h"
+#include "core/i18n/msg/hours.h"
 #include "core/i18n/text.h"
 #include "core/parse/value.h"
 

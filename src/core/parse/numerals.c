@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "core/i18n/msg/common.h"
 #include "core/i18n/text.h"
 
 /* 0 … 10 of the character for it, which is passed; -1: it is none. */

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "core/i18n/msg/hours.h"
 #include "core/i18n/text.h"
 #include "core/parse/value.h"
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "core/i18n/msg/content_checks.h"
 #include "core/i18n/text.h"
 
 static size_t line_begin(const char *text, size_t at)

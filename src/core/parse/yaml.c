@@ -7,6 +7,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/content_checks.h"
 #include "core/i18n/text.h"
 #include "core/parse/encoding.h"
 #include "core/parse/mend.h"

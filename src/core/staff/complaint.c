@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/privacy.h"
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"
 

@@ -1,5 +1,6 @@
 /* How staff accounts and kiosks refer to the content (core/store/records/reference.h). */
 #include "core/domain/member_sql.h"
+#include "core/i18n/msg/content_checks.h"
 #include "core/store/records/reference.h"
 
 static const struct reference_row references[] = {

@@ -1,5 +1,7 @@
 #include "core/staff/station_choice.h"
 
+#include "core/i18n/msg/administration.h"
+#include "core/i18n/msg/counter.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 

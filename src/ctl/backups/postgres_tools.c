@@ -10,6 +10,8 @@
 
 #include "base/file.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/administration.h"
+#include "core/i18n/msg/ctl.h"
 #include "core/store/disk/location.h"
 #include "ctl/common/ctl.h"
 #include "features/health/health.h"

@@ -11,6 +11,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/crypto/env_real.h"
 #include "core/domain/calendar.h"
+#include "core/i18n/msg/ctl.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/disk/damage.h"

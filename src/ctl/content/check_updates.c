@@ -1,5 +1,7 @@
 /* Lists the corrections of the shipped content that a content directory lacks. */
 #include "base/str.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/setup.h"
 #include "ctl/content/check.h"
 #include "service/registry/features.h"
 #include "service/updates/updates.h"

@@ -3,6 +3,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/ctl.h"
+#include "core/i18n/msg/studio.h"
 #include "core/parse/value.h"
 #include "ctl/content/publishing.h"
 #include "service/registry/features.h"

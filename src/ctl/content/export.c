@@ -1,5 +1,6 @@
 /* export: the content in force back into files. */
 #include "core/content/export/export.h"
+#include "core/i18n/msg/ctl.h"
 
 #include <stdio.h>
 #include <stdlib.h>

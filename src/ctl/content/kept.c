@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/export/export.h"
+#include "core/i18n/msg/ctl.h"
 #include "ctl/content/publishing.h"
 #include "service/registry/features.h"
 

@@ -4,6 +4,8 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/msg/content_checks.h"
+#include "core/i18n/msg/ctl.h"
 #include "core/store/disk/hub_mark.h"
 #include "ctl/content/check.h"
 #include "ctl/content/publishing.h"

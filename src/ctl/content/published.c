@@ -2,6 +2,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/edit_merge.h"
+#include "core/i18n/msg/ctl.h"
 #include "ctl/content/publishing.h"
 
 /* Colleagues may have changed other entries of the same list. */

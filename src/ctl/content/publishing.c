@@ -8,6 +8,9 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/crypto/env_real.h"
+#include "core/i18n/msg/content_checks.h"
+#include "core/i18n/msg/ctl.h"
+#include "core/i18n/msg/editor.h"
 
 /* What fits a window beside the question. */
 enum { CHANGES_MOST = 20 };

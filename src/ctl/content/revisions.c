@@ -4,6 +4,9 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/ctl.h"
+#include "core/i18n/msg/studio.h"
 #include "ctl/content/publishing.h"
 
 /* The rows of one publication, a station each. */

@@ -4,6 +4,10 @@
 
 #include "base/buf.h"
 #include "base/str.h"
+#include "core/i18n/msg/ctl.h"
+#include "core/i18n/msg/studio.h"
+#include "core/i18n/msg/tickets.h"
+#include "core/i18n/msg/timetable.h"
 #include "ctl/content/publishing.h"
 #include "service/registry/features.h"
 

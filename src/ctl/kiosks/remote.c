@@ -7,6 +7,8 @@
 #include "base/file.h"
 #include "base/str.h"
 #include "core/fleet/vitals.h"
+#include "core/i18n/msg/administration.h"
+#include "core/i18n/msg/devices.h"
 #include "core/i18n/text.h"
 #include "core/store/records/query.h"
 #include "ctl/common/ctl.h"

@@ -7,6 +7,7 @@
 #include "base/file.h"
 #include "base/str.h"
 #include "base/version.h"
+#include "core/i18n/msg/devices.h"
 #include "core/i18n/text.h"
 #include "core/store/ops/fleet.h"
 #include "ctl/common/ctl.h"

@@ -12,6 +12,8 @@
 #include "core/crypto/ticket.h"
 #include "core/fleet/address.h"
 #include "core/fleet/safekeeping.h"
+#include "core/i18n/msg/administration.h"
+#include "core/i18n/msg/ctl.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/disk/location.h"

@@ -7,6 +7,8 @@
 #include "base/buf.h"
 #include "core/fleet/offsite.h"
 #include "core/fleet/safekeeping.h"
+#include "core/i18n/msg/administration.h"
+#include "core/i18n/msg/ctl.h"
 #include "core/store/disk/location.h"
 #include "core/store/repair/examine.h"
 #include "ctl/backups/postgres_tools.h"

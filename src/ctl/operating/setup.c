@@ -10,6 +10,7 @@
 #include "core/crypto/member.h"
 #include "core/domain/member_name.h"
 #include "core/fleet/address.h"
+#include "core/i18n/msg/ctl.h"
 #include "core/i18n/text.h"
 #include "core/staff/account.h"
 #include "core/staff/member.h"

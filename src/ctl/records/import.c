@@ -8,6 +8,8 @@
 #include "base/file.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/msg/ctl.h"
+#include "core/i18n/msg/register.h"
 #include "core/spreadsheet/spreadsheet.h"
 #include "ctl/common/sealed.h"
 #include "ctl/content/publishing.h"

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/privacy.h"
 #include "core/staff/access.h"
 #include "core/staff/administration.h"
 #include "core/staff/member.h"

@@ -5,6 +5,7 @@
 
 #include "base/file.h"
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
 #include "core/i18n/text.h"
 #include "ctl/common/ctl.h"
 #include "ctl/common/sealed.h"

@@ -3,6 +3,8 @@
 #include <string.h>
 
 #include "core/content/catalogue/inferred.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/messages.h"
 #include "features/sensors/content.h"
 
 struct listing {

@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/presence.h"
+#include "core/i18n/msg/alarms.h"
 #include "features/alarm_chain/phone_facts.h"
 #include "features/alarm_chain/rehearsal.h"
 #include "features/alarm_chain/rota.h"

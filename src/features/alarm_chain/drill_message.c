@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/crypto/ticket.h"
+#include "core/i18n/msg/alarms.h"
 #include "core/store/internal.h"
 #include "features/alarm_chain/pretend.h"
 #include "features/alarm_chain/tell.h"

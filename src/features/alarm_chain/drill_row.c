@@ -2,6 +2,7 @@
 #include "features/alarm_chain/drill_row.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/alarms.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"

@@ -1,6 +1,7 @@
 /* The alarm chain as health checks. */
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/msg/alarms.h"
 #include "features/alarm_chain/links.h"
 #include "features/notifications/channel.h"
 

@@ -1,4 +1,5 @@
 /* The link "channels": whether the ways that an alarm takes have been seen to work. */
+#include "core/i18n/msg/alarms.h"
 #include "core/store/internal.h"
 #include "features/alarm_chain/phone_facts.h"
 #include "features/notifications/advice.h"

@@ -1,6 +1,8 @@
 /* The links "kiosks", "sensors" and "hub": whether a call for help would be received at all. */
 #include "base/str.h"
 #include "core/fleet/name.h"
+#include "core/i18n/msg/administration.h"
+#include "core/i18n/msg/alarms.h"
 #include "features/alarm_chain/links.h"
 #include "features/escalation/content.h"
 #include "features/escalation/on_duty.h"

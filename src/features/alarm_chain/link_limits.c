@@ -1,5 +1,6 @@
 /* The link "call limits": whether the providers let a phone be rung as often as the ladder wants.
  */
+#include "core/i18n/msg/alarms.h"
 #include "features/alarm_chain/phone_facts.h"
 #include "features/escalation/ladder.h"
 

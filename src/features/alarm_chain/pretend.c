@@ -1,5 +1,6 @@
 #include "features/alarm_chain/pretend.h"
 
+#include "core/i18n/msg/alarms.h"
 #include "core/i18n/text.h"
 #include "features/alarm_chain/drill.h"
 

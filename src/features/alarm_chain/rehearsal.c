@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/domain/phone.h"
+#include "core/i18n/msg/alarms.h"
 #include "core/staff/member.h"
 #include "features/alarm_chain/phone_facts.h"
 #include "features/alarm_chain/pretend.h"

@@ -1,5 +1,6 @@
 #include "features/alarm_chain/rota.h"
 
+#include "core/i18n/msg/alarms.h"
 #include "core/staff/member.h"
 
 static void add(const struct chain_question *question, struct rota *rota, struct on_duty on,

@@ -1,6 +1,7 @@
 #include "features/alarm_chain/tell.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/intake.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "features/alarm_chain/chain.h"

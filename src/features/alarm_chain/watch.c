@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/fleet/manage.h"
+#include "core/i18n/msg/alarms.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "features/alarm_chain/drill.h"

@@ -1,6 +1,7 @@
 /* What the kiosk and the staff pages say and ask about a party of children (party.h). */
 #include <string.h>
 
+#include "core/i18n/msg/jobs.h"
 #include "features/booking/party.h"
 
 struct child {

@@ -1,5 +1,6 @@
 /* How today's queue numbers refer to the content (core/store/records/reference.h). */
 #include "base/str.h"
+#include "core/i18n/msg/content_checks.h"
 #include "core/store/internal.h"
 #include "core/store/records/reference.h"
 

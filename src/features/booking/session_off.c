@@ -9,6 +9,7 @@
 #include "core/domain/booking_sql.h"
 #include "core/domain/public_words.h"
 #include "core/domain/session_off.h"
+#include "core/i18n/msg/staff.h"
 #include "core/i18n/phrase.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"

@@ -3,6 +3,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/care.h"
 #include "core/store/internal.h"
 
 struct outline_part care_alarm_make_button(struct ledger_call *call, const struct care_case *one)

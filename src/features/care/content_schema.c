@@ -1,6 +1,7 @@
 /* 探访关爱: kinds of care, what is noted at a visit, needs and ability classes. */
 #include "base/str.h"
 #include "core/content/load/schema_rules.h"
+#include "core/i18n/msg/care.h"
 #include "features/care/content.h"
 
 static void check_care_kind(struct checker *checker, const struct node *node)

@@ -2,6 +2,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/register.h"
 #include "core/store/body.h"
 #include "core/store/vault.h"
 #include "features/care/move_pages.h"

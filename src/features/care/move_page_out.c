@@ -2,6 +2,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/households.h"
+#include "core/i18n/msg/register.h"
 #include "core/pages/form.h"
 #include "core/pages/privacy.h"
 #include "core/store/body.h"

@@ -4,6 +4,8 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/presence.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/requests.h"
 #include "core/staff/unconfirmed.h"
 #include "core/store/internal.h"
 #include "lib/db/rehearsal.h"

@@ -3,6 +3,10 @@
 
 #include "base/str.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/households.h"
+#include "core/i18n/msg/requests.h"
 #include "core/store/internal.h"
 #include "features/care/alarm.h"
 

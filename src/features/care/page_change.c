@@ -4,6 +4,9 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/tables.h"
 #include "core/pages/row.h"
 #include "core/pages/table.h"
 #include "core/staff/member.h"

@@ -3,6 +3,9 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/households.h"
 #include "core/store/database/colleagues.h"
 #include "features/publishing/page_edit.h"
 #include "lib/db/rehearsal.h"

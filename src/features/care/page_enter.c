@@ -6,6 +6,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/register.h"
 #include "core/pages/privacy.h"
 #include "core/pages/table.h"
 #include "features/care/move_pages.h"

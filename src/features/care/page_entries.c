@@ -4,6 +4,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/pages/row.h"
 #include "core/store/internal.h"
 

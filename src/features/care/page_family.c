@@ -1,6 +1,9 @@
 #include "features/care/page_family.h"
 
 #include "core/domain/phone.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/households.h"
+#include "core/i18n/msg/register.h"
 #include "core/pages/form.h"
 #include "features/residents/details.h"
 #include "features/residents/pick.h"

@@ -3,6 +3,10 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/households.h"
+#include "core/i18n/msg/register.h"
+#include "core/i18n/msg/tables.h"
 #include "core/pages/row.h"
 #include "core/store/internal.h"
 #include "features/care/move_pages.h"

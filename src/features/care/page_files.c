@@ -4,6 +4,10 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/register.h"
+#include "core/i18n/msg/tables.h"
 #include "core/pages/row.h"
 #include "features/residents/pages.h"
 

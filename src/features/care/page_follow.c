@@ -4,6 +4,9 @@
 #include <string.h>
 
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/tables.h"
 #include "core/pages/row.h"
 #include "core/store/internal.h"
 #include "features/care/alarm.h"

@@ -2,6 +2,8 @@
 #include "features/care/page.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/register.h"
 #include "core/pages/row.h"
 #include "core/store/internal.h"
 #include "lib/db/rehearsal.h"

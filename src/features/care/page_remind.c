@@ -2,6 +2,9 @@
 #include "features/care/page.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/register.h"
 #include "core/store/internal.h"
 #include "core/store/vault.h"
 #include "features/care/alarm.h"

@@ -3,6 +3,10 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/register.h"
+#include "core/i18n/msg/requests.h"
 #include "core/pages/row.h"
 #include "core/store/internal.h"
 #include "features/residents/details.h"

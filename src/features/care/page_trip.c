@@ -1,6 +1,8 @@
 #include "features/care/page_trip.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/requests.h"
 #include "core/pages/form.h"
 
 enum { BACK_WITHIN_DAYS = CARE_EVERY_DAYS_MAX - CARE_DAYS_OFFERED };

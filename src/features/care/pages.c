@@ -1,6 +1,8 @@
 #include "features/care/pages.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/register.h"
 #include "core/pages/privacy.h"
 #include "features/care/alarm.h"
 #include "features/care/page.h"

@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/care.h"
 #include "core/store/internal.h"
 #include "features/care/page.h"
 

@@ -1,4 +1,5 @@
 /* The duties and moved sessions that take place in spite of the closure that is being reviewed. */
+#include "core/i18n/msg/hours.h"
 #include "core/pages/form.h"
 #include "features/closures/pages.h"
 

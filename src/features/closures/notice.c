@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/during.h"
+#include "core/i18n/msg/hours.h"
 #include "core/pages/form.h"
 #include "features/closures/pages.h"
 #include "features/publishing/page_edit.h"

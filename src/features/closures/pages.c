@@ -4,6 +4,8 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/presence_words.h"
+#include "core/i18n/msg/content_keys.h"
+#include "core/i18n/msg/hours.h"
 #include "core/pages/form.h"
 #include "core/parse/moment.h"
 #include "core/parse/value.h"

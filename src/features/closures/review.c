@@ -4,6 +4,8 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/phone.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/content_keys.h"
+#include "core/i18n/msg/hours.h"
 #include "core/pages/form.h"
 #include "core/staff/station_choice.h"
 #include "core/store/internal.h"

@@ -1,6 +1,7 @@
 #include "features/contacts/door.h"
 
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/tables.h"
 #include "core/pages/form.h"
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"

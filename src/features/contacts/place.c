@@ -4,6 +4,10 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/register.h"
+#include "core/i18n/msg/tables.h"
 #include "core/pages/form.h"
 #include "core/store/body.h"
 #include "features/requests/answers.h"

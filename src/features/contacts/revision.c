@@ -2,6 +2,9 @@
 
 #include "base/str.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/tables.h"
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"
 #include "features/requests/answers.h"

@@ -5,6 +5,8 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/fleet/name.h"
+#include "core/i18n/msg/lending.h"
+#include "core/i18n/msg/staff.h"
 #include "core/i18n/titled_name.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"

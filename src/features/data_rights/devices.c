@@ -3,6 +3,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/privacy.h"
 #include "features/sensors/device.h"
 #include "lib/db/db.h"
 

@@ -9,6 +9,8 @@
 #include "core/domain/booking_sql.h"
 #include "core/domain/number.h"
 #include "core/domain/phone.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/privacy.h"
 #include "core/i18n/phrase.h"
 #include "core/parse/person_name.h"
 #include "core/staff/complaint.h"

@@ -5,6 +5,8 @@
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
 #include "core/domain/rules_version.h"
+#include "core/i18n/msg/requests.h"
+#include "core/i18n/msg/staff.h"
 #include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 #include "core/staff/complaint.h"

@@ -4,6 +4,8 @@
 
 #include "base/str.h"
 #include "core/domain/member_name.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/counter.h"
 #include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"

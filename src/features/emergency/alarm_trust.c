@@ -5,6 +5,8 @@
 #include <stdio.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/intake.h"
 #include "core/i18n/phrase.h"
 #include "core/staff/former_post.h"
 #include "core/staff/member.h"

@@ -3,6 +3,9 @@
 #include <jansson.h>
 
 #include "core/domain/passed.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/search.h"
 #include "core/pages/ledger.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"

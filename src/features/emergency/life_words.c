@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
+#include "core/i18n/msg/intake.h"
 #include "core/i18n/phrase.h"
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"

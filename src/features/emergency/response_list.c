@@ -3,6 +3,10 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/register.h"
+#include "core/i18n/msg/staff.h"
 #include "core/store/internal.h"
 #include "features/care/care.h"
 #include "features/care/page.h"

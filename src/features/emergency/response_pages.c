@@ -9,6 +9,8 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/presence.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/care.h"
 #include "core/store/internal.h"
 #include "features/care/care.h"
 #include "features/care/page.h"

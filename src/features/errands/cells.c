@@ -4,6 +4,7 @@
 
 #include "base/ascii.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/errands.h"
 #include "core/i18n/word_list.h"
 #include "core/parse/sign.h"
 

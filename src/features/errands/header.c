@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/errands.h"
 #include "core/i18n/word_list.h"
 #include "features/errands/cells.h"
 

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/errands.h"
 #include "core/i18n/word_list.h"
 #include "features/errands/cells.h"
 #include "features/errands/header.h"

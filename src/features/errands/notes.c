@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/errands.h"
+#include "core/i18n/msg/errands.h"
 #include "features/errands/list.h"
 
 static struct errand_note *add_note(struct errand_list *list, const char *text)

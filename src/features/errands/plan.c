@@ -7,6 +7,7 @@
 #include "base/utf8.h"
 #include "core/content/catalogue/errands.h"
 #include "core/content/diff/edit.h"
+#include "core/i18n/msg/errands.h"
 #include "core/i18n/word_list.h"
 #include "features/errands/cells.h"
 

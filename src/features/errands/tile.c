@@ -2,6 +2,8 @@
 #include "base/str.h"
 #include "core/content/diff/copy.h"
 #include "core/content/load/menu_limits.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/errands.h"
 #include "features/errands/plan.h"
 
 #define TARGET "errands"

@@ -3,6 +3,8 @@
 #include <jansson.h>
 
 #include "core/content/catalogue/presence.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/care.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/care/task.h"

@@ -5,6 +5,7 @@
 #include "core/domain/passed.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/i18n/text.h"
 #include "core/store/early_move.h"
 #include "core/store/internal.h"

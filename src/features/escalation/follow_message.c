@@ -6,6 +6,11 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/requests.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "features/emergency/alarm.h"

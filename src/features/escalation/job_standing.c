@@ -1,6 +1,7 @@
 #include "features/escalation/job_standing.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/jobs.h"
 #include "core/i18n/passed_words.h"
 #include "core/store/internal.h"
 

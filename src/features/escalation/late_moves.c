@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/register.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/care/move.h"

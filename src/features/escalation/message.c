@@ -4,6 +4,12 @@
 
 #include "base/str.h"
 #include "core/crypto/ticket.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/messages.h"
+#include "core/i18n/msg/requests.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"

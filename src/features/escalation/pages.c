@@ -1,6 +1,8 @@
 #include "features/escalation/pages.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/intake.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"
 #include "features/escalation/reach.h"

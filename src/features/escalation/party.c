@@ -5,6 +5,8 @@
 #include "base/str.h"
 #include "core/domain/phone.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/jobs.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/escalation/job_standing.h"

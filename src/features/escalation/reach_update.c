@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/intake.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"

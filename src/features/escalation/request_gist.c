@@ -9,6 +9,8 @@
 #include "core/content/catalogue/building.h"
 #include "core/content/catalogue/filed_option.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/messages.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"

@@ -2,6 +2,9 @@
 
 #include "core/fleet/name.h"
 #include "core/fleet/safekeeping.h"
+#include "core/i18n/msg/administration.h"
+#include "core/i18n/msg/backups.h"
+#include "core/i18n/msg/ctl.h"
 #include "core/store/disk/location.h"
 #include "core/store/records/gauges.h"
 #include "features/backup_copies/places.h"

@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "core/domain/calendar.h"
+#include "core/i18n/msg/backups.h"
 #include "core/pages/ledger.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"

@@ -8,6 +8,7 @@
 #include "core/fleet/offsite.h"
 #include "core/fleet/safekeeping.h"
 #include "core/fleet/trouble.h"
+#include "core/i18n/msg/administration.h"
 #include "core/store/internal.h"
 #include "core/store/ops/clock_doubt.h"
 #include "core/store/records/gauges.h"

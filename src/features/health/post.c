@@ -6,6 +6,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/administration.h"
+#include "core/i18n/msg/devices.h"
 #include "core/staff/member.h"
 #include "features/escalation/recipients.h"
 #include "features/health/report.h"

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/administration.h"
 #include "core/store/body.h"
 #include "core/store/internal.h"
 #include "features/health/checks.h"

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/jobs.h"
 #include "core/i18n/text.h"
 #include "core/staff/complaint.h"
 #include "core/store/internal.h"

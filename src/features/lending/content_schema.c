@@ -3,6 +3,7 @@
 
 #include "core/content/load/schema_group.h"
 #include "core/content/load/schema_rules.h"
+#include "core/i18n/msg/content_checks.h"
 #include "features/lending/content.h"
 
 enum { GROUP_LEAST = 2, GROUP_MOST = 8 };

@@ -3,6 +3,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/lending.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"
 #include "features/lending/loan_list.h"

@@ -1,3 +1,4 @@
+#include "core/i18n/msg/lending.h"
 #include "features/lending/shelf_text.h"
 #include "core/domain/calendar.h"
 

@@ -1,5 +1,7 @@
 /* The keys of needs and offers (features/matching/content.h). */
 #include "core/content/load/schema_rules.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/neighbours.h"
 
 #include <string.h>
 

@@ -1,6 +1,8 @@
 /* 需求与资源 among the ledgers, and on the desk's own list. */
 #include "base/str.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/content_checks.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/store/internal.h"
 #include "features/matching/pages.h"
 

@@ -9,6 +9,8 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/passed.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 #include "core/staff/standing.h"

@@ -10,6 +10,7 @@
 #include "core/domain/phone.h"
 #include "core/domain/public_words.h"
 #include "core/domain/request.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 #include "core/staff/right.h"

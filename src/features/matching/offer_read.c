@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/matching/content.h"

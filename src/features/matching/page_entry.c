@@ -7,6 +7,10 @@
 #include "base/utf8.h"
 #include "core/domain/phone.h"
 #include "core/i18n/consent.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/register.h"
+#include "core/i18n/msg/staff.h"
 #include "features/matching/pages.h"
 
 enum { ARG_PARTNER = 6, NAME_MOST = 12, PHONE_MOST = 12 };

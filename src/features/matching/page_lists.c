@@ -1,5 +1,8 @@
 /* The lists: needs, resources, skills and partners under one filter; what was handed in; jobs. */
 #include "base/str.h"
+#include "core/i18n/msg/content_checks.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/tables.h"
 #include "features/matching/content.h"
 #include "features/matching/pages.h"
 #include "lib/db/rehearsal.h"

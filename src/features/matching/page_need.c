@@ -2,6 +2,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/neighbours.h"
 #include "features/matching/pages.h"
 
 static bool may_settle(struct ledger_call *call, const struct need *need)

@@ -2,6 +2,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/i18n/titled_name.h"
 #include "core/store/internal.h"
 #include "features/matching/pages.h"

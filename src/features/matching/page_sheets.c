@@ -1,6 +1,8 @@
 /* What is printed: open needs beside offers for the council, and what became of each
  * need. Neither opens an envelope. */
 #include "base/str.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/tables.h"
 #include "core/i18n/passed_words.h"
 #include "features/matching/pages.h"
 #include "lib/db/rehearsal.h"

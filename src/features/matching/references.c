@@ -1,6 +1,8 @@
 /* How assigned requests refer to the content (core/store/records/reference.h). */
 #include "base/str.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/content_checks.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/store/records/reference.h"
 #include "features/matching/content.h"
 

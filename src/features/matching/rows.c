@@ -4,6 +4,8 @@
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/tables.h"
 #include "core/staff/member.h"
 #include "features/matching/content.h"
 #include "features/matching/pages.h"

@@ -4,6 +4,7 @@
 
 #include "base/utf8.h"
 #include "base/wipe.h"
+#include "core/i18n/msg/search.h"
 #include "features/missed_words/missed_words.h"
 
 /* A run of numerals is a number if it weighs this much. One character (一个人) or two syllables

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/search_items.h"
 #include "core/content/diff/edit.h"
+#include "core/i18n/msg/search.h"
 #include "features/missed_words/tally.h"
 #include "features/publishing/publication.h"
 

@@ -10,6 +10,8 @@
 #include "core/domain/number.h"
 #include "core/domain/public_words.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/privacy.h"
 #include "core/pages/ledger.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/crypto/personal.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/i18n/phrase.h"
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"

@@ -5,6 +5,9 @@
 
 #include "base/str.h"
 #include "core/crypto/personal.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/requests.h"
 #include "core/staff/member.h"
 #include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"

@@ -1,6 +1,8 @@
 #include "features/notifications/advice.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/messages.h"
 #include "core/i18n/text.h"
 #include "features/notifications/rows.h"
 #include "lib/messaging/messaging.h"

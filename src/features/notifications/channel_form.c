@@ -3,6 +3,9 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/messages.h"
+#include "core/i18n/msg/tables.h"
 #include "core/pages/form.h"
 #include "features/matching/content.h"
 #include "features/notifications/pages.h"

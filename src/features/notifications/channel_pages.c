@@ -2,6 +2,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/messages.h"
 #include "features/notifications/advice.h"
 #include "features/notifications/pages.h"
 #include "features/notifications/trial.h"

@@ -2,6 +2,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/messages.h"
+#include "core/i18n/msg/phone.h"
 #include "features/notifications/pages.h"
 
 enum { LIMIT_DIGITS = 4 };

@@ -3,6 +3,8 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/messages.h"
+#include "core/i18n/msg/staff.h"
 #include "features/booking/slip_dates.h"
 #include "features/matching/content.h"
 #include "features/notifications/advice.h"

@@ -4,6 +4,8 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/messages.h"
+#include "core/i18n/msg/staff.h"
 #include "core/store/internal.h"
 #include "features/notifications/advice.h"
 

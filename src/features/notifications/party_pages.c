@@ -1,6 +1,8 @@
 /* The pages that say how each partner hears of its jobs, and lead to the form for its robot. */
 #include "base/str.h"
 #include "core/domain/phone.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/messages.h"
 #include "features/matching/content.h"
 #include "features/notifications/pages.h"
 

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/domain/phone.h"
+#include "core/i18n/msg/messages.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
 #include "features/notifications/pages.h"

@@ -6,6 +6,8 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/households.h"
+#include "core/i18n/msg/messages.h"
 #include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 #include "lib/messaging/variable.h"

@@ -4,6 +4,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/phone.h"
 #include "features/posters/poster.h"
 #include "features/requests/jot.h"
 

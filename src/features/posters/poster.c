@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/i18n/msg/forms.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
 

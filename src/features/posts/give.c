@@ -3,6 +3,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/teams.h"
 #include "core/i18n/phrase.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"

@@ -2,6 +2,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/teams.h"
 #include "core/store/body.h"
 #include "features/posts/pages.h"
 #include "features/roster/pages.h"

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/mechanism.h"
+#include "core/i18n/msg/teams.h"
 #include "core/staff/former_post.h"
 #include "core/staff/member.h"
 #include "features/posts/review.h"

@@ -1,5 +1,6 @@
 #include "features/posts/review.h"
 
+#include "core/i18n/msg/teams.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/care/steward.h"

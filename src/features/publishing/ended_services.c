@@ -1,6 +1,7 @@
 /* Tells editors of the services that still lead to an activity whose last date has passed. Tiles
  * and the search drop such an activity by themselves, but a service's text needs a person. */
 #include "core/content/catalogue/ended.h"
+#include "core/i18n/msg/content_checks.h"
 #include "core/pages/ledger.h"
 
 /* Returns NULL if the service is as it should be. */

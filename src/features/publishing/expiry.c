@@ -2,6 +2,7 @@
  * of the duty rota run out. */
 #include "base/str.h"
 #include "core/content/catalogue/station_periods.h"
+#include "core/i18n/msg/content_checks.h"
 #include "core/pages/ledger.h"
 
 enum { WARNING_DAYS = 31, WARNINGS_MAX = 3 };

@@ -10,6 +10,7 @@
 #include "base/utf8.h"
 #include "core/crypto/keys.h"
 #include "core/domain/phone.h"
+#include "core/i18n/msg/register.h"
 #include "core/i18n/text.h"
 #include "core/parse/address_token.h"
 #include "core/parse/person_name.h"

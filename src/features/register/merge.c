@@ -2,6 +2,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/register.h"
 #include "features/care/file.h"
 #include "features/register/pages.h"
 #include "features/register/parts.h"

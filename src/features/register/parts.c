@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "core/i18n/msg/register.h"
 #include "features/residents/details.h"
 #include "lib/db/db.h"
 

@@ -1,6 +1,8 @@
 #include "features/register/selection.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/register.h"
 #include "core/pages/table.h"
 #include "features/care/content.h"
 #include "features/register/pages.h"

@@ -2,6 +2,9 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/register.h"
+#include "core/i18n/msg/tables.h"
 #include "core/staff/administration.h"
 #include "features/care/file.h"
 #include "features/register/pages.h"

@@ -2,6 +2,9 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/households.h"
+#include "core/i18n/msg/register.h"
 #include "core/staff/member.h"
 #include "features/care/page_family.h"
 #include "features/register/pages.h"

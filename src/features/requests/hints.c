@@ -2,6 +2,8 @@
 
 #include "base/str.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/requests.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "core/staff/standing.h"

@@ -10,6 +10,7 @@
 #include "core/content/catalogue/field_range.h"
 #include "core/content/catalogue/filed_option.h"
 #include "core/domain/member.h"
+#include "core/i18n/msg/jobs.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"

@@ -9,6 +9,7 @@
 #include "core/content/catalogue/promise_words.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/common.h"
 #include "core/staff/member.h"
 #include "core/staff/standing.h"
 #include "core/staff/twin.h"

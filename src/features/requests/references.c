@@ -1,6 +1,7 @@
 /* How open requests refer to the content (core/store/records/reference.h). */
 #include "base/str.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/content_checks.h"
 #include "core/store/records/reference.h"
 
 static const char *find_kind(const struct reference_target *target)

@@ -4,6 +4,9 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/requests.h"
+#include "core/i18n/msg/staff.h"
 #include "core/pages/form.h"
 #include "core/staff/member.h"
 #include "features/requests/notes.h"

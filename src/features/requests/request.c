@@ -7,6 +7,7 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/content/catalogue/working_time.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/common.h"
 #include "core/staff/member.h"
 #include "core/staff/owner.h"
 #include "core/staff/right.h"

@@ -3,6 +3,7 @@
 #include <assert.h>
 
 #include "core/content/catalogue/working_time.h"
+#include "core/i18n/msg/intake.h"
 #include "core/i18n/text.h"
 #include "core/parse/moment.h"
 

@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/domain/passed.h"
+#include "core/i18n/msg/common.h"
 #include "core/i18n/text.h"
 #include "core/store/body.h"
 #include "core/store/internal.h"

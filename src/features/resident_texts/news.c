@@ -11,6 +11,7 @@
 #include "core/domain/booking_sql.h"
 #include "core/domain/booking_status.h"
 #include "core/domain/request.h"
+#include "core/i18n/msg/figures.h"
 #include "core/i18n/text.h"
 #include "core/store/early_move.h"
 #include "core/store/internal.h"

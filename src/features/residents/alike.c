@@ -4,6 +4,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/i18n/msg/register.h"
 #include "core/parse/person_name.h"
 #include "features/residents/lookup.h"
 #include "lib/db/db.h"

@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/register.h"
 #include "features/residents/content.h"
 
 #define FIELD(member, label)                                                                       \

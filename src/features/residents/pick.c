@@ -8,6 +8,8 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/register.h"
 #include "features/residents/content.h"
 #include "features/residents/details.h"
 #include "features/residents/listing.h"

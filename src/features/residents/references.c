@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/content_checks.h"
 #include "core/store/records/reference.h"
 #include "features/residents/content.h"
 

@@ -3,6 +3,8 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
+#include "core/i18n/msg/privacy.h"
+#include "core/i18n/msg/register.h"
 #include "core/i18n/text.h"
 #include "core/store/envelopes/erasure.h"
 #include "core/store/internal.h"

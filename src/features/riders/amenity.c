@@ -10,6 +10,7 @@
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/staff.h"
 #include "core/i18n/phrase.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"

@@ -1,6 +1,10 @@
 #include "features/riders/card_link.h"
 
 #include "core/domain/number.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/riders.h"
+#include "core/i18n/msg/staff.h"
+#include "core/i18n/msg/visits.h"
 #include "core/pages/form.h"
 #include "core/staff/complaint.h"
 #include "core/staff/member.h"

@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue_read.h"
+#include "core/i18n/msg/content_keys.h"
 #include "core/i18n/text.h"
 
 #define X(name, word) {word, "none." word, MSG_KEY_WORD_LACKS_##name},

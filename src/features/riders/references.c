@@ -1,5 +1,6 @@
 /* How open reports about amenities refer to the content (core/store/records/reference.h). */
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/content_checks.h"
 #include "core/store/records/reference.h"
 #include "features/riders/amenity.h"
 

@@ -3,6 +3,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/tables.h"
+#include "core/i18n/msg/teams.h"
 #include "features/roster/pages.h"
 #include "lib/db/rehearsal.h"
 

@@ -1,6 +1,7 @@
 /* 队伍建设: a station's posts, courses, abilities and routines. */
 #include "base/str.h"
 #include "core/content/load/schema_rules.h"
+#include "core/i18n/msg/teams.h"
 #include "features/roster/content.h"
 
 enum { TERMS = 40 };

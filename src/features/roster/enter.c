@@ -7,6 +7,11 @@
 #include "core/content/catalogue/building.h"
 #include "core/domain/phone.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/register.h"
+#include "core/i18n/msg/teams.h"
 #include "core/store/internal.h"
 #include "features/roster/pages.h"
 

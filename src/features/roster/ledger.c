@@ -8,6 +8,10 @@
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/tables.h"
+#include "core/i18n/msg/teams.h"
 #include "core/store/internal.h"
 #include "features/roster/pages.h"
 

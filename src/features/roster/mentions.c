@@ -8,6 +8,8 @@
 #include "core/content/diff/editable.h"
 #include "core/domain/phone.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/messages.h"
 #include "core/i18n/text.h"
 #include "core/store/database/colleagues.h"
 #include "core/store/internal.h"

@@ -3,6 +3,9 @@
 
 #include "base/str.h"
 
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/messages.h"
+#include "core/i18n/msg/teams.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
 #include "features/roster/mentions.h"

@@ -4,6 +4,11 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/tables.h"
+#include "core/i18n/msg/teams.h"
 #include "core/pages/form.h"
 #include "core/parse/moment.h"
 #include "core/store/body.h"

@@ -3,6 +3,8 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/teams.h"
 #include "core/store/body.h"
 #include "features/roster/pages.h"
 #include "lib/db/rehearsal.h"

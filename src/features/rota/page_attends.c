@@ -1,5 +1,8 @@
 /* Asks whether the person of a duty is at the station, or can only be reached by phone. */
 #include "base/str.h"
+#include "core/i18n/msg/content_keys.h"
+#include "core/i18n/msg/tables.h"
+#include "core/i18n/msg/teams.h"
 #include "core/i18n/opening_words.h"
 #include "core/pages/form.h"
 #include "features/publishing/page_edit.h"

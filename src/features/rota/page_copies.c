@@ -2,6 +2,8 @@
  * The rota of earlier releases made such copies. */
 #include "base/str.h"
 #include "core/content/catalogue/presence.h"
+#include "core/i18n/msg/tables.h"
+#include "core/i18n/msg/teams.h"
 #include "features/publishing/page_edit.h"
 #include "features/rota/pages.h"
 

@@ -1,6 +1,7 @@
 /* The paths and words that the pages of the rota share. */
 #include "base/hash.h"
 #include "core/content/catalogue/presence.h"
+#include "core/i18n/msg/teams.h"
 #include "features/publishing/page_edit.h"
 #include "features/rota/pages.h"
 

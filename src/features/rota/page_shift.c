@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 
+#include "core/i18n/msg/teams.h"
 #include "core/pages/form.h"
 #include "core/staff/member.h"
 #include "features/notifications/staff_phone.h"

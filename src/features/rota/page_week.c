@@ -4,6 +4,11 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/presence.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/content_keys.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/teams.h"
 #include "core/parse/spans.h"
 #include "core/store/mechanism.h"
 #include "features/closures/calendar.h"

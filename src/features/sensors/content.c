@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/inferred.h"
 #include "core/content/catalogue/part.h"
+#include "core/i18n/msg/intake.h"
 
 #define MEANING_WORD(name, word) word,
 static const char *const meaning_list[] = {SENSOR_MEANING_LIST(MEANING_WORD)};

@@ -1,5 +1,6 @@
 /* The content keys of the types of sensor. */
 #include "core/content/load/schema_rules.h"
+#include "core/i18n/msg/alarms.h"
 #include "features/sensors/content.h"
 
 enum { FIELD_MAX = 60, BELOW_MAX = 1000000 };

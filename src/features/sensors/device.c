@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
+#include "core/i18n/msg/households.h"
 #include "core/i18n/phrase.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"

@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "core/i18n/msg/households.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"
 

@@ -14,6 +14,7 @@
 #include <stdio.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/content_checks.h"
 #include "core/store/envelopes/erasure.h"
 #include "core/store/internal.h"
 #include "core/store/records/reference.h"

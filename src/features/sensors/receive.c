@@ -9,6 +9,8 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/households.h"
 #include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"

@@ -1,6 +1,8 @@
 /* The bookings, waiting lists and other records that the draft would affect. */
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/i18n/msg/studio.h"
+#include "core/i18n/msg/timetable.h"
 #include "features/booking/promise.h"
 #include "features/studio/objects_private.h"
 

@@ -1,6 +1,7 @@
 /* The review offers an edit wherever the edited thing has been copied: in prepared seasons, and at
  * the other stations to which it was published. */
 #include "base/str.h"
+#include "core/i18n/msg/editor.h"
 #include "features/publishing/outcome.h"
 #include "features/studio/pages.h"
 

@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/errands.h"
+#include "core/i18n/msg/errands.h"
 #include "features/studio/pages.h"
 
 static void confirm(struct doing *doing, const struct studio_deed *deed)

@@ -1,6 +1,7 @@
 /* What the review says of events that clash or cannot be booked
  * (core/content/catalogue/event_faults.h). */
 #include "core/content/catalogue/event_faults.h"
+#include "core/i18n/msg/editor.h"
 
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"

@@ -1,5 +1,6 @@
 /* The review offers to hold the room for an event that only names it as its place. */
 #include "core/content/catalogue/event_faults.h"
+#include "core/i18n/msg/editor.h"
 #include "features/studio/pages.h"
 
 /* The deed's word is the room's id. */

@@ -1,6 +1,7 @@
 #include "features/studio/fold.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/setup.h"
 
 #define UNFOLDED "all"
 

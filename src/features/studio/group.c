@@ -7,6 +7,9 @@
 
 #include "base/str.h"
 #include "core/content/diff/offer.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/studio.h"
 #include "features/studio/group_choices.h"
 #include "features/studio/home.h"
 #include "features/studio/home_draft.h"

@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/namesakes.h"
+#include "core/i18n/msg/editor.h"
 
 #define X(name, word) word,
 static const char *const tabs[] = {GROUP_TAB_LIKELY, GROUP_KIND_LIST(X)};

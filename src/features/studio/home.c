@@ -4,6 +4,7 @@
 #include "features/studio/home.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/studio.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
 

@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/studio.h"
 #include "features/studio/group_choices.h"
 #include "features/studio/home.h"
 #include "features/studio/home_draft.h"

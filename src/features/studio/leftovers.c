@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/studio.h"
 #include "features/publishing/leftover.h"
 #include "features/studio/pages.h"
 

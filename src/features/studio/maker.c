@@ -4,6 +4,8 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/week_json.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/studio.h"
 #include "features/studio/new_promises.h"
 
 /* ---- paths ---- */

@@ -10,6 +10,10 @@
 
 #include "base/str.h"
 #include "core/content/diff/editable.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/studio.h"
 #include "features/studio/event_defaults.h"
 #include "features/studio/objects.h"
 #include "features/studio/pages.h"

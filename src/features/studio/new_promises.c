@@ -6,6 +6,10 @@
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/facts/stated.h"
 #include "core/content/load/key_forms.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/lending.h"
+#include "core/i18n/msg/setup.h"
+#include "core/i18n/msg/teams.h"
 
 static const char *join(const struct wording *wording, const char *line, const char *more)
 {

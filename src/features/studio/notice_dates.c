@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/notices.h"
+#include "core/i18n/msg/editor.h"
 #include "features/studio/pages.h"
 
 static const char *const text_keys[] = {"title", "body"};

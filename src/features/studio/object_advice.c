@@ -7,6 +7,7 @@
 #include "core/content/catalogue/groups.h"
 #include "core/content/catalogue/notices.h"
 #include "core/content/diff/offer.h"
+#include "core/i18n/msg/editor.h"
 #include "features/studio/object_batch.h"
 #include "features/studio/objects_private.h"
 

@@ -1,6 +1,8 @@
 #include "features/studio/object_batch.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/setup.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/pages.h"
 

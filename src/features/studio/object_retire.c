@@ -3,6 +3,7 @@
 #include "core/content/diff/release.h"
 #include "core/content/diff/shared.h"
 #include "core/content/facts/team_choices.h"
+#include "core/i18n/msg/editor.h"
 #include "features/studio/object_scope.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/page_photo.h"

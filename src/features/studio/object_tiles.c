@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/content/diff/offer.h"
 #include "core/content/load/menu_limits.h"
+#include "core/i18n/msg/editor.h"
 #include "features/studio/object_batch.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/pages.h"

@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/week_json.h"
 #include "core/content/diff/shared.h"
+#include "core/i18n/msg/editor.h"
 #include "features/studio/object_scope.h"
 #include "features/studio/objects_private.h"
 

@@ -2,6 +2,9 @@
 
 #include "base/str.h"
 #include "core/content/diff/edit_merge.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/setup.h"
+#include "core/i18n/msg/studio.h"
 #include "features/studio/objects.h"
 
 enum { QUOTED_MAX = 120 };

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/diff/edit_merge.h"
+#include "core/i18n/msg/studio.h"
 #include "features/publishing/leftover.h"
 #include "features/publishing/turn.h"
 #include "features/studio/pages.h"

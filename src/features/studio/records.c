@@ -7,6 +7,10 @@
 #include "core/content/diff/repointed.h"
 #include "core/fleet/name.h"
 #include "core/fleet/trouble.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/setup.h"
+#include "core/i18n/msg/staff.h"
+#include "core/i18n/msg/studio.h"
 #include "features/studio/fold.h"
 #include "features/studio/pages.h"
 

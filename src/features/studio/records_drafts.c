@@ -1,6 +1,8 @@
 /* Lists the member's other drafts and those of colleagues, with buttons that open or copy them. */
 #include "base/str.h"
 #include "core/fleet/name.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/studio.h"
 #include "features/studio/pages.h"
 
 static void take_draft(struct doing *doing, const struct studio_deed *deed)

@@ -2,6 +2,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/studio.h"
 #include "core/i18n/phrase.h"
 #include "features/studio/home_draft.h"
 #include "features/studio/pages.h"

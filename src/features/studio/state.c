@@ -8,6 +8,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/content/diff/copy_catalogue.h"
 #include "core/content/diff/shared.h"
+#include "core/i18n/msg/studio.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/publishing/forecast.h"

@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/fleet/name.h"
+#include "core/i18n/msg/studio.h"
 #include "core/parse/moment.h"
 #include "features/studio/home.h"
 #include "features/studio/objects.h"

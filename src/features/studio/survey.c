@@ -3,6 +3,8 @@
 #include "base/str.h"
 #include "core/content/catalogue/closure_losses.h"
 #include "core/content/catalogue/presence.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/teams.h"
 
 static void note_closures(struct survey *survey)
 {

@@ -1,5 +1,7 @@
 /* Asks from which date a new timetable applies, and closes a room for some days. */
 #include "core/content/catalogue/timetable.h"
+#include "core/i18n/msg/studio.h"
+#include "core/i18n/msg/timetable.h"
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue_read.h"

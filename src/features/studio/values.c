@@ -3,6 +3,9 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/studio.h"
 #include "features/studio/home_draft.h"
 #include "features/studio/object_batch.h"
 #include "features/studio/objects_private.h"

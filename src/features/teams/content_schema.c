@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/content/load/schema_rules.h"
+#include "core/i18n/msg/content_checks.h"
 #include "features/teams/content.h"
 
 /* An address longer than this makes a code that old phones do not read from a glass. */

@@ -3,6 +3,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/teams.h"
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"
 #include "features/teams/content.h"

@@ -6,6 +6,10 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/tables.h"
+#include "core/i18n/msg/timetable.h"
 #include "core/store/internal.h"
 #include "features/teams/pages.h"
 #include "features/teams/recap.h"

@@ -8,6 +8,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/store/internal.h"
 #include "features/teams/pages.h"
 #include "features/teams/recap.h"

@@ -2,6 +2,14 @@
 #include "base/str.h"
 #include "core/content/catalogue/own_time.h"
 #include "core/i18n/booking_words.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/phone.h"
+#include "core/i18n/msg/tickets.h"
+#include "core/i18n/msg/timetable.h"
 #include "features/tickets/builder.h"
 
 const char *ticket_say_use(struct arena *arena, enum lang lang, const struct series *room,

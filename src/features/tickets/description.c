@@ -6,6 +6,8 @@
 #include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/own_time.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/i18n/msg/phone.h"
+#include "core/i18n/msg/tickets.h"
 #include "features/tickets/builder.h"
 #include "features/wall/course.h"
 

@@ -3,6 +3,10 @@
 #include <jansson.h>
 
 #include "core/i18n/door.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/requests.h"
+#include "core/i18n/msg/staff.h"
 #include "core/i18n/passed_words.h"
 #include "core/store/records/request_status.h"
 

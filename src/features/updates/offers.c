@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/devices.h"
 #include "core/i18n/text.h"
 #include "core/store/body.h"
 #include "lib/db/db.h"

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "core/content/load/schema_rules.h"
+#include "core/i18n/msg/content_checks.h"
 #include "features/wall/content.h"
 
 enum { WORDS_MAX = 40, STEPS_MAX = 6, CLAIM_STEPS = 3 };

@@ -7,6 +7,7 @@
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
 #include "core/domain/rules_version.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/i18n/phrase.h"
 #include "core/store/early_move.h"
 #include "core/store/internal.h"

@@ -4,6 +4,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/content_checks.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/i18n/phrase.h"
 #include "core/pages/form.h"
 #include "features/wall/course.h"

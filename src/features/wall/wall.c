@@ -7,6 +7,7 @@
 #include "base/utf8.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 #include "core/staff/right.h"

@@ -1,4 +1,5 @@
 /* How building heads refer to the content (core/store/records/reference.h). */
+#include "core/i18n/msg/content_checks.h"
 #include "core/store/records/reference.h"
 
 static const struct reference_row references[] = {

@@ -6,6 +6,7 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/content/catalogue/filed_option.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/care.h"
 #include "core/i18n/text.h"
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"

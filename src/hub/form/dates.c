@@ -1,5 +1,6 @@
 /* Further dates on the form of a booking: a tick for each, and buttons that tick a series. */
 #include "base/str.h"
+#include "core/i18n/msg/bookings.h"
 #include "hub/form/fields.h"
 #include "service/staff_api/course.h"
 

@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/intake.h"
 #include "core/i18n/titled_name.h"
 #include "features/contacts/contact.h"
 

@@ -4,6 +4,8 @@
 
 #include "base/str.h"
 #include "core/domain/calendar.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/common.h"
 
 enum { NEAR_S = 400 * DAY_S };
 

@@ -1,5 +1,6 @@
 #include "hub/form/photo_field.h"
 
+#include "core/i18n/msg/intake.h"
 #include "lib/image/photo.h"
 
 void photo_field_begin(struct html *html, enum msg legend, size_t count, int megabytes)

@@ -1,6 +1,11 @@
 /* The questions of a kind of request, as the content has them. */
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
+#include "core/i18n/msg/additions.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/riders.h"
 #include "features/riders/amenity.h"
 #include "hub/form/fields.h"
 #include "service/intent/addition.h"

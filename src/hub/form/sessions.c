@@ -1,6 +1,13 @@
 /* The questions of a booking: which session, and for how many. */
 #include "base/str.h"
 #include "core/content/catalogue/field_range.h"
+#include "core/i18n/msg/additions.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/events.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/timetable.h"
 #include "features/booking/free_turns.h"
 #include "hub/form/fields.h"
 #include "lib/db/rehearsal.h"

@@ -1,5 +1,6 @@
 /* The question of a booking's time within its session. */
 #include "base/str.h"
+#include "core/i18n/msg/bookings.h"
 #include "features/booking/free_turns.h"
 #include "hub/form/fields.h"
 

@@ -1,5 +1,7 @@
 #include "hub/html/moment_field.h"
 
+#include "core/i18n/msg/editor.h"
+
 struct attributes html_moment(struct html *html, enum moment_kind kind)
 {
     if (kind == MOMENT_NONE) {

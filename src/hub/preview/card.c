@@ -8,6 +8,7 @@
 #include "base/log.h"
 #include "base/str.h"
 #include "core/content/diff/copy.h"
+#include "core/i18n/msg/editor.h"
 #include "hub/html/components.h"
 
 #define LOG_MODULE "preview"

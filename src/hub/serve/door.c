@@ -10,6 +10,7 @@
 #include "base/crash.h"
 #include "base/str.h"
 #include "base/thread.h"
+#include "core/i18n/msg/counter.h"
 #include "core/store/disk/reserve.h"
 #include "hub/serve/asked.h"
 #include "hub/serve/metrics.h"

@@ -2,6 +2,8 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/common.h"
 #include "core/staff/member.h"
 #include "features/alarm_chain/drill.h"
 #include "hub/html/components.h"

@@ -5,6 +5,7 @@
 
 #include "base/service.h"
 #include "base/str.h"
+#include "core/i18n/msg/ctl.h"
 #include "core/i18n/text.h"
 #include "hub/html/components.h"
 #include "hub/serve/counter_port.h"

@@ -6,6 +6,7 @@
 #include "base/crash.h"
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/i18n/msg/counter.h"
 #include "core/pages/ringing.h"
 #include "core/staff/station_choice.h"
 #include "core/store/records/promised.h"

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/counter.h"
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"
 

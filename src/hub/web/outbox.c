@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/messages.h"
 #include "core/store/records/query.h"
 #include "hub/form/form.h"
 

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/counter.h"
 #include "hub/form/form.h"
 #include "hub/web/alerts.h"
 #include "hub/web/counter_private.h"

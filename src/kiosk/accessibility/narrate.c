@@ -7,6 +7,8 @@
 #include "base/utf8.h"
 #include "base/wipe.h"
 #include "core/content/catalogue/disguise.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/kiosk.h"
 #include "service/intent/action.h"
 
 /* ---- lines ---- */

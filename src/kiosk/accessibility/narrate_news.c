@@ -4,6 +4,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/accessibility/narrate.h"
 #include "service/intent/action.h"
 

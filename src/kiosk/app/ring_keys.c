@@ -5,6 +5,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/app/speak.h"
 #include "lib/ui/focus.h"
 

@@ -5,6 +5,7 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "base/wipe.h"
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/app/ring.h"
 
 bool speak_is_on(const struct app *app)

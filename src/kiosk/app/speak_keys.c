@@ -1,5 +1,6 @@
 /* The keys that rule the voice. A plain keypad has only two to spare: * pauses, goes on and
  * repeats, / says the help, whose list gives the digits other meanings for a moment. */
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/app/speak.h"
 
 static void say_msg(struct app *app, enum msg msg, int number, struct effects *effects)

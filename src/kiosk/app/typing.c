@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "base/wipe.h"
+#include "core/i18n/msg/forms.h"
 #include "core/i18n/text.h"
 #include "kiosk/app/screen.h"
 

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "base/wipe.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/kiosk.h"
 #include "core/staff/member.h"
 #include "kiosk/app/alert.h"
 #include "kiosk/app/slip_state.h"

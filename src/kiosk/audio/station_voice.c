@@ -6,6 +6,7 @@
 #include <sys/resource.h>
 
 #include "base/thread.h"
+#include "core/i18n/msg/devices.h"
 #include "core/i18n/text.h"
 #include "lib/speech/command.h"
 #include "lib/speech/wave.h"

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "core/i18n/msg/kiosk.h"
+
 void aloud_withhold(const struct canvas *canvas, const char *words)
 {
     struct draw_list *list = canvas->ui.list;

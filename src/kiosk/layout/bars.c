@@ -1,6 +1,13 @@
 /* The header's tools, the broken network in it, and the bar below it: who helps, or an alert. */
 #include "kiosk/layout/chrome.h"
 
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/riders.h"
+#include "core/i18n/msg/studio.h"
 #include "kiosk/app/alert.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/speak.h"

@@ -2,6 +2,10 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/studio.h"
+#include "core/i18n/msg/timetable.h"
 
 /* ---- before it is sent ---- */
 

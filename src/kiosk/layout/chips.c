@@ -1,6 +1,7 @@
 /* Chips between a field and its keys, where a pager would take the room of both. */
 #include "kiosk/layout/chrome.h"
 
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/layout/writing.h"
 
 static bool has_one_line(const struct canvas *canvas)

@@ -2,6 +2,9 @@
 
 #include <string.h>
 
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/search.h"
 #include "kiosk/app/speak.h"
 #include "kiosk/layout/spoken.h"
 #include "kiosk/layout/writing.h"

@@ -1,6 +1,7 @@
 #include "kiosk/layout/column.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/kiosk.h"
 
 /* Of a panel 1080 wide: a column in which things are stacked; with much room, the gap between
  * blocks. */

@@ -1,6 +1,12 @@
 /* What lies over a screen: the question after a while without a touch or before a form is given up,
  * and what a scan led to. */
 #include "base/str.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/devices.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/riders.h"
 #include "features/riders/content.h"
 #include "kiosk/app/alert.h"
 #include "kiosk/layout/chrome.h"

@@ -3,6 +3,8 @@
 #include <string.h>
 
 #include "core/content/catalogue/on_offer.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/layout/written.h"
 
 const char *hours_say_day(const struct canvas *canvas, const struct station *station,

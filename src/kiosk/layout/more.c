@@ -1,5 +1,7 @@
 #include "kiosk/layout/more.h"
 
+#include "core/i18n/msg/common.h"
+
 void more_put_note(const struct canvas *canvas, struct column *column, enum msg words, int64_t more)
 {
     if (more > 0) {

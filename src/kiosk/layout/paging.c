@@ -1,4 +1,5 @@
 /* Chooses the plan that shows a column's body on the fewest pages, and draws the pager. */
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/layout/column.h"
 
 /* A layout, and the column as measuring the body in it left it. */

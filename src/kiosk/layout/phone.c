@@ -1,6 +1,7 @@
 /* A page that asks for a mobile number, by which shares and cards are counted, and nothing else. */
 #include <string.h>
 
+#include "core/i18n/msg/forms.h"
 #include "kiosk/app/missing.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/writing.h"

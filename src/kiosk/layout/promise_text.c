@@ -3,6 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/hall.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/layout/written.h"
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "core/i18n/msg/listening.h"
 
 struct button spoken_make_button(const struct canvas *canvas, const char *id)
 {

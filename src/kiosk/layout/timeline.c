@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/neighbours.h"
 
 /* Of a moment that no page holds: at most this many pieces. */
 enum { PIECES_MAX = 8 };

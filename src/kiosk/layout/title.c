@@ -1,3 +1,4 @@
+#include "core/i18n/msg/search.h"
 #include "kiosk/layout/chrome.h"
 
 /* A page's title in a column, and what stands at its right where one line holds both. */

@@ -1,5 +1,7 @@
 #include "kiosk/layout/who_came.h"
 
+#include "core/i18n/msg/bookings.h"
+
 void who_came_put_answers(const struct canvas *canvas, struct column *column,
                           const struct party *party, bool may_correct, bool is_busy)
 {

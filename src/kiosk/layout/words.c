@@ -1,5 +1,13 @@
 /* Words that several screens say about the same things. */
 #include "core/content/catalogue/presence_words.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/hall.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/tickets.h"
+#include "core/i18n/msg/timetable.h"
 #include "kiosk/layout/canvas.h"
 
 #include <assert.h>

@@ -4,6 +4,7 @@
 
 #include "base/utf8.h"
 #include "core/content/catalogue/field_range.h"
+#include "core/i18n/msg/forms.h"
 #include "kiosk/app/missing.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/app/typing.h"

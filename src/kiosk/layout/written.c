@@ -1,6 +1,7 @@
 #include "kiosk/layout/written.h"
 
 #include "core/content/catalogue/presence_words.h"
+#include "core/i18n/msg/hall.h"
 #include "kiosk/layout/promise_text.h"
 
 static const struct station *station_of(const struct app *app)

@@ -5,6 +5,7 @@
 
 #include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/promise_words.h"
+#include "core/i18n/table.h"
 #include "core/i18n/text.h"
 #include "features/lending/content.h"
 #include "features/riders/content.h"
@@ -210,8 +211,8 @@ void speak_texts_make(const struct catalogue *catalogue, const char *station, en
     struct speak_texts *made = xalloc(sizeof *made);
     *made = (struct speak_texts){.lang = lang, .cap = FIRST_CAP};
     made->texts = arena_array(&made->arena, made->cap, sizeof *made->texts);
-    for (int i = 0; i < MSG_COUNT; i++) {
-        add_string(made, text_get(lang, (enum msg)i));
+    for (size_t i = 0; i < lang_rows_len; i++) {
+        add_string(made, lang_rows[i].texts[lang]);
     }
     made->messages_n = made->n;
     if (catalogue) {

@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/content/diff/copy.h"
 #include "core/crypto/env_real.h"
+#include "core/i18n/msg/editor.h"
 #include "core/store/ops/parts.h"
 #include "core/store/ops/replica.h"
 #include "kiosk/app/detour.h"

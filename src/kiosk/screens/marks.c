@@ -1,5 +1,6 @@
 #include "kiosk/screens/marks.h"
 
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/app/ring.h"
 #include "kiosk/app/speak.h"
 #include "lib/ui/focus.h"

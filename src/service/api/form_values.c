@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
+#include "core/i18n/msg/intake.h"
 #include "core/store/body.h"
 #include "service/api/values.h"
 

@@ -2,6 +2,8 @@
 
 #include "base/buf.h"
 #include "core/content/catalogue/building.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/hours.h"
 #include "core/i18n/text.h"
 #include "features/requests/answers.h"
 #include "service/intent/compose.h"

@@ -4,6 +4,7 @@
 
 #include "base/buf.h"
 #include "base/str.h"
+#include "core/i18n/msg/riders.h"
 #include "core/i18n/text.h"
 #include "features/riders/amenity.h"
 

@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "base/wipe.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/i18n/msg/riders.h"
 #include "core/i18n/text.h"
 
 static const struct request_kind *find_kind(const struct draft *draft,

@@ -3,6 +3,8 @@
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/content/catalogue/services.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/search.h"
 #include "core/i18n/text.h"
 #include "core/store/records/filing.h"
 

@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "base/wipe.h"
 #include "core/crypto/keys.h"
+#include "core/i18n/msg/additions.h"
 #include "features/contacts/rename.h"
 #include "features/requests/additions.h"
 #include "service/intent/by_service.h"

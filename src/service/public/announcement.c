@@ -3,6 +3,9 @@
 #include "base/str.h"
 #include "core/content/catalogue/rhythm_words.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/events.h"
 #include "service/public/station_pages.h"
 #include "service/public/switch.h"
 

@@ -9,6 +9,7 @@
 #include "core/content/catalogue/own_time.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_status.h"
+#include "core/i18n/msg/events.h"
 #include "lib/db/db.h"
 
 static bool is_coming(const char *state, instant ends_at, instant now)

@@ -9,6 +9,8 @@
 #include "core/domain/calendar.h"
 #include "core/domain/request_sql.h"
 #include "core/fleet/safekeeping.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/requests.h"
 #include "core/i18n/text.h"
 #include "core/i18n/titled_name.h"
 #include "core/store/envelopes/open_envelope.h"

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/domain/booking_status.h"
+#include "core/i18n/msg/tickets.h"
 #include "core/i18n/text.h"
 #include "core/store/records/query.h"
 #include "service/staff_api/token.h"

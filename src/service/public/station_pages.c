@@ -6,6 +6,8 @@
 
 #include "base/str.h"
 #include "core/crypto/ticket.h"
+#include "core/i18n/msg/events.h"
+#include "core/i18n/msg/phone.h"
 #include "core/pages/ledger.h"
 #include "core/store/mechanism.h"
 #include "features/requests/jot.h"

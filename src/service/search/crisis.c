@@ -2,6 +2,7 @@
 
 #include <assert.h>
 
+#include "core/i18n/msg/search.h"
 #include "service/search/crisis_words.h"
 #include "service/search/transcript.h"
 

@@ -3,6 +3,8 @@
 #include <jansson.h>
 
 #include "core/content/catalogue/presence.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/search.h"
 #include "core/store/body.h"
 #include "core/store/envelopes/typed.h"
 #include "features/booking/own_answer.h"

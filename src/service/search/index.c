@@ -8,6 +8,7 @@
 #include "core/content/catalogue/errands.h"
 #include "core/content/catalogue/search_items.h"
 #include "core/content/catalogue/subjects.h"
+#include "core/i18n/msg/search.h"
 #include "core/i18n/text.h"
 #include "lib/ime/tones.h"
 #include "service/search/words.h"

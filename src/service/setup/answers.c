@@ -4,6 +4,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/load/check.h"
 #include "core/domain/phone.h"
+#include "core/i18n/msg/setup.h"
 #include "features/escalation/on_duty.h"
 #include "service/setup/tree.h"
 

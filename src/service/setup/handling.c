@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/shared.h"
+#include "core/i18n/msg/setup.h"
 #include "core/i18n/pattern.h"
 #include "core/i18n/phrase.h"
 

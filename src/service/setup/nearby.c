@@ -7,6 +7,7 @@
 #include "base/utf8.h"
 #include "core/content/diff/copy.h"
 #include "core/content/load/schema_rules.h"
+#include "core/i18n/msg/setup.h"
 #include "core/i18n/text.h"
 #include "core/parse/address_token.h"
 

@@ -5,6 +5,8 @@
 #include "base/str.h"
 #include "core/content/load/key_forms.h"
 #include "core/content/load/typed_key.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/setup.h"
 #include "core/parse/spans.h"
 #include "service/setup/rhythm_codes.h"
 

@@ -8,6 +8,8 @@
 #include "core/content/facts/follow.h"
 #include "core/content/load/json_tree.h"
 #include "core/content/load/key_forms.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/setup.h"
 #include "service/setup/origin.h"
 #include "service/setup/rhythm_codes.h"
 

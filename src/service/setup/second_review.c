@@ -10,6 +10,8 @@
 #include "core/content/facts/mention.h"
 #include "core/content/load/json_tree.h"
 #include "core/content/load/key_forms.h"
+#include "core/i18n/msg/errands.h"
+#include "core/i18n/msg/setup.h"
 #include "core/parse/sign.h"
 #include "service/setup/kinds.h"
 #include "service/setup/rhythm_codes.h"

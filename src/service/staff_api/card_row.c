@@ -7,6 +7,8 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_status.h"
 #include "core/domain/calendar.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/riders.h"
 #include "core/store/records/heard.h"
 #include "core/store/records/retired.h"
 #include "features/escalation/promise.h"

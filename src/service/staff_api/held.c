@@ -5,6 +5,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_status.h"
 #include "core/domain/rebook.h"
+#include "core/i18n/msg/bookings.h"
 #include "core/store/body.h"
 #include "core/store/records/query.h"
 #include "core/store/records/retired.h"

@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/domain/booking_sql.h"
 #include "core/domain/booking_status.h"
+#include "core/i18n/msg/additions.h"
 #include "core/i18n/text.h"
 #include "core/i18n/titled_name.h"
 #include "core/store/envelopes/open_envelope.h"

@@ -10,6 +10,7 @@
 #include "core/domain/booking_sql.h"
 #include "core/domain/booking_status.h"
 #include "core/domain/phone.h"
+#include "core/i18n/msg/forms.h"
 #include "core/i18n/phrase.h"
 #include "core/parse/person_name.h"
 #include "core/staff/envelope.h"

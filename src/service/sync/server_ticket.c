@@ -6,6 +6,7 @@
 #include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/presence.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/tickets.h"
 #include "core/i18n/text.h"
 #include "core/staff/bare_number.h"
 #include "core/store/body.h"

@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/content/diff/merge.h"
 #include "core/content/facts/stated.h"
+#include "core/i18n/msg/setup.h"
 #include "features/api_keys/api_key.h"
 #include "features/publishing/publication_row.h"
 

@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/content/diff/privacy.h"
+#include "core/i18n/msg/setup.h"
 #include "service/setup/origin.h"
 
 static bool is_chosen(const struct updates *updates, const struct update *update)

@@ -3,6 +3,7 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/content/diff/edit_merge.h"
+#include "core/i18n/msg/errands.h"
 #include "service/updates/facts.h"
 
 const json_t *updates_merge(const struct updates *updates, const struct update_change *change,

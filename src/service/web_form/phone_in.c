@@ -1,6 +1,7 @@
 #include "service/web_form/phone_in.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/intake.h"
 #include "features/requests/finding.h"
 #include "features/requests/times.h"
 #include "service/intent/alike.h"

@@ -2,6 +2,7 @@
 #include "core/content/catalogue/week_json.h"
 #include "core/content/catalogue/working_time.h"
 #include "core/content/diff/copy.h"
+#include "core/i18n/msg/hours.h"
 #include "core/i18n/opening_words.h"
 #include "core/parse/spans.h"
 #include "support/check.h"

@@ -5,6 +5,13 @@
 #include "core/domain/calendar.h"
 #include "core/domain/verdict.h"
 #include "core/i18n/door.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/content_checks.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/staff.h"
+#include "core/i18n/msg/tickets.h"
 #include "core/i18n/opening_words.h"
 #include "core/i18n/passed_words.h"
 #include "core/i18n/phrase.h"
@@ -22,8 +29,8 @@ static instant at(int32_t year, int32_t month, int32_t day, int32_t hour, int32_
 static void test_every_message_is_there(void)
 {
     for (int lang = 0; lang < LANG_COUNT; lang++) {
-        for (int msg = 0; msg < MSG_COUNT; msg++) {
-            const char *text = text_get((enum lang)lang, (enum msg)msg);
+        for (size_t i = 0; i < lang_rows_len; i++) {
+            const char *text = text_get((enum lang)lang, lang_by_key[i]);
             CHECK(text[0] != '\0');
             CHECK(utf8_is_valid(text, strlen(text)));
         }
@@ -46,13 +53,13 @@ static void test_every_reason_has_words(void)
 
 static void test_every_key_is_found(void)
 {
-    for (int i = 0; i < MSG_COUNT; i++) {
+    for (size_t i = 0; i < lang_rows_len; i++) {
         char group[128];
-        (void)snprintf(group, sizeof group, "%s", lang_keys[i]);
+        (void)snprintf(group, sizeof group, "%s", lang_rows[i].key);
         char *dot = strchr(group, '.');
         if (dot != NULL) {
             *dot = '\0';
-            CHECK(text_word(LANG_EN, group, dot + 1) == text_get(LANG_EN, (enum msg)i));
+            CHECK(text_word(LANG_EN, group, dot + 1) == lang_rows[i].texts[LANG_EN]);
         }
     }
     CHECK(text_word(LANG_ZH, "reason", "not-allowed-now") ==
@@ -190,7 +197,7 @@ static void test_phrases(void)
         CHECK(phrase_is(phrase_table[i].words[LANG_ZH], msg)); /* No two share their words. */
         if (!phrase_is(text_get(LANG_ZH, msg), msg) ||
             phrase_find(LANG_EN, text_get(LANG_EN, msg)) == MSG_COUNT) {
-            check_fail("add the new wording of %s to assets/lang/phrases.tsv", lang_keys[msg]);
+            check_fail("add the new wording of %s to assets/lang/phrases.tsv", lang_get_row(msg)->key);
         }
     }
     for (enum op_kind kind = 0; kind < OP_KIND_COUNT; kind++) {

@@ -2,6 +2,7 @@
  * Without --all, each pair of an opening and a role gets one of the endings. */
 #include <stdlib.h>
 
+#include "core/i18n/msg/care.h"
 #include "core/staff/envelope.h"
 #include "features/data_rights/fate.h"
 #include "features/escalation/care_scene.h"

@@ -8,6 +8,7 @@
 
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/diff/copy.h"
+#include "core/i18n/msg/hall.h"
 #include "core/pages/form.h"
 #include "features/closures/colleagues.h"
 #include "features/closures/model.h"

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/privacy.h"
 #include "core/store/body.h"
 #include "features/api_keys/api_key.h"
 #include "features/data_rights/copy.h"

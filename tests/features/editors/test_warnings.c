@@ -5,6 +5,12 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/content_checks.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/register.h"
+#include "core/i18n/msg/studio.h"
+#include "core/i18n/msg/timetable.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "features/studio/objects.h"

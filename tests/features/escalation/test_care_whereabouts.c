@@ -1,4 +1,6 @@
 /* Where a resident is and whether she was reached, in responses, absences and whistles. */
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/care.h"
 #include "features/escalation/care_scene.h"
 #include "features/sensors/receive.h"
 #include "features/sensors/source.h"

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/requests.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"
 #include "features/escalation/stage.h"

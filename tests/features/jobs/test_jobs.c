@@ -2,6 +2,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/staff.h"
 #include "core/i18n/text.h"
 #include "core/store/envelopes/typed.h"
 #include "core/store/records/query.h"

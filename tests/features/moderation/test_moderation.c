@@ -6,6 +6,8 @@
 
 #include "base/str.h"
 #include "core/crypto/personal.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/pages/ledger.h"
 #include "core/store/body.h"
 #include "core/store/envelopes/open_envelope.h"

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/messages.h"
 #include "core/i18n/text.h"
 #include "features/notifications/advice.h"
 #include "lib/messaging/answer.h"

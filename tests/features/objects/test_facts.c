@@ -3,6 +3,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/facts/stale.h"
+#include "core/i18n/msg/content_checks.h"
 #include "core/i18n/text.h"
 #include "features/objects/office.h"
 #include "support/check.h"

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/requests.h"
 #include "core/i18n/ready.h"
 #include "core/store/records/query.h"
 #include "features/duplicates/merged.h"

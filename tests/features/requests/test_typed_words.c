@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/common.h"
 #include "core/i18n/ready.h"
 #include "core/store/envelopes/typed.h"
 #include "core/store/records/query.h"

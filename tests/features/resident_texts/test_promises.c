@@ -1,5 +1,6 @@
 /* A booking keeps its day, hours and place, or its holder is told. */
 #include "base/str.h"
+#include "core/i18n/msg/bookings.h"
 #include "core/store/internal.h"
 #include "features/booking/concerned.h"
 #include "features/booking/guest.h"

@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "core/domain/number.h"
+#include "core/i18n/msg/requests.h"
 #include "core/i18n/passed_words.h"
 #include "core/pages/ledger.h"
 #include "core/store/body.h"

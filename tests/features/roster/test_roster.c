@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/teams.h"
 #include "core/pages/ledger.h"
 #include "core/store/records/query.h"
 #include "features/roster/card.h"

@@ -1,6 +1,7 @@
 /* The rota as a week, changed from a kiosk. Today is Tuesday, 24 November 2026. */
 #include <string.h>
 
+#include "core/i18n/msg/teams.h"
 #include "features/escalation/on_duty.h"
 #include "features/rota/week.h"
 #include "support/hire.h"

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/households.h"
 #include "core/pages/ledger.h"
 #include "core/store/records/query.h"
 #include "core/store/records/reference.h"

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/care.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/records/query.h"

@@ -1,5 +1,6 @@
 /* 说一说 and the drafts of voice notes, with the microphone's news given by the test. */
 #include "base/str.h"
+#include "core/i18n/msg/listening.h"
 #include "kiosk/screens/forms/flow.h"
 #include "kiosk/visitor.h"
 

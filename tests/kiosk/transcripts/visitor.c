@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/screens/screens.h"
 #include "lib/printer/slip.h"
 #include "lib/ui/segment.h"

@@ -8,6 +8,8 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/devices.h"
 #include "core/i18n/text.h"
 #include "kiosk/app/speak.h"
 #include "kiosk/app/typing.h"

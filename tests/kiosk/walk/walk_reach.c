@@ -5,6 +5,9 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/additions.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/forms.h"
 #include "core/i18n/text.h"
 #include "kiosk/screens/forms/form.h"
 

@@ -9,6 +9,8 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/app/ring.h"
 #include "kiosk/app/speak.h"
 #include "lib/ui/focus.h"

@@ -5,6 +5,8 @@
 
 #include "base/str.h"
 #include "core/domain/calendar.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/jobs.h"
 #include "core/i18n/text.h"
 #include "core/store/records/query.h"
 #include "lib/db/db.h"

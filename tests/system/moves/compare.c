@@ -4,6 +4,8 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/privacy.h"
+#include "core/i18n/msg/requests.h"
 #include "core/i18n/passed_words.h"
 #include "core/spreadsheet/spreadsheet.h"
 #include "features/data_rights/copy.h"

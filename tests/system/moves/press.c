@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/crypto/ticket.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/requests.h"
 #include "features/jobs/link.h"
 #include "features/requests/matter.h"
 #include "lib/db/db.h"

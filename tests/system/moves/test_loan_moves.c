@@ -1,5 +1,6 @@
 /* A resident borrows a wheelchair. She, the manager and the editor make pairs of moves. */
 #include "base/str.h"
+#include "core/i18n/msg/lending.h"
 #include "features/lending/loan_item.h"
 #include "features/lending/loan_list.h"
 #include "support/check.h"

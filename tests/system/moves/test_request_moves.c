@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/jobs.h"
 #include "core/store/internal.h"
 #include "core/store/records/promised.h"
 #include "features/requests/agreed.h"

@@ -2,6 +2,9 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/working_time.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/staff.h"
+#include "core/i18n/msg/tickets.h"
 #include "features/notifications/notification.h"
 #include "features/requests/times.h"
 #include "support/check.h"

@@ -3,6 +3,11 @@
 
 #include "base/str.h"
 #include "core/i18n/booking_words.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/phone.h"
+#include "core/i18n/msg/tickets.h"
 #include "features/notifications/notification.h"
 #include "support/check.h"
 #include "system/moves/told.h"

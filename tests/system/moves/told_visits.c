@@ -8,6 +8,7 @@
 
 #include "base/str.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/tickets.h"
 #include "core/staff/member.h"
 #include "features/requests/times.h"
 #include "hub/web/requests/job_parts.h"

@@ -1,5 +1,6 @@
 /* Every figure equals the rows behind it, and the list that staff keep of the same things. */
 #include "base/str.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/pages/ledger.h"
 #include "features/requests/matter.h"
 #include "features/stats/indicators/count.h"

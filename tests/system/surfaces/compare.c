@@ -16,6 +16,7 @@
 #include "core/content/diff/editable.h"
 #include "core/content/load/check.h"
 #include "core/content/load/content.h"
+#include "core/i18n/msg/search.h"
 #include "core/store/revision.h"
 #include "features/studio/editor.h"
 #include "hub/public/ticket/phone.h"

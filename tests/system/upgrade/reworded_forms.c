@@ -1,5 +1,8 @@
 /* A form's errors keep their meaning if two messages have the same words. */
 #include "base/str.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/phone.h"
 #include "hub/public/form/form.h"
 #include "hub/web/editor/bench.h"
 #include "service/api/form_values.h"

@@ -6,6 +6,8 @@
 #include "base/file.h"
 #include "base/str.h"
 #include "core/i18n/door.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/staff.h"
 #include "core/i18n/phrase.h"
 #include "core/i18n/ready.h"
 #include "core/store/envelopes/typed.h"

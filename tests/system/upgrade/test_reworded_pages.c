@@ -3,6 +3,9 @@
 
 #include "base/str.h"
 #include "core/crypto/ticket.h"
+#include "core/i18n/msg/phone.h"
+#include "core/i18n/msg/requests.h"
+#include "core/i18n/msg/tickets.h"
 #include "core/pages/steps.h"
 #include "hub/public/ticket/phone.h"
 #include "hub/web/editor/bench.h"

@@ -4,6 +4,10 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/additions.h"
+#include "core/i18n/msg/requests.h"
+#include "core/i18n/msg/search.h"
+#include "core/i18n/msg/staff.h"
 #include "core/staff/member.h"
 #include "core/store/records/query.h"
 #include "features/requests/additions.h"

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/riders.h"
 #include "kiosk/app/screen.h"
 #include "lib/db/db.h"
 #include "support/check.h"

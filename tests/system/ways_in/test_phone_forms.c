@@ -9,6 +9,7 @@
 #include "core/content/catalogue/discreet.h"
 #include "core/content/catalogue/field_range.h"
 #include "core/content/catalogue/services.h"
+#include "core/i18n/msg/phone.h"
 #include "core/store/body.h"
 #include "core/store/internal.h"
 #include "features/requests/additions.h"

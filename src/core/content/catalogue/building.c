@@ -7,6 +7,9 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/register.h"
 #include "core/parse/address_token.h"
 
 const struct estate *catalogue_recall_estate(const struct catalogue *catalogue, const char *id)

@@ -8,6 +8,7 @@
 #include "core/content/catalogue/inferred.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/catalogue/rhythm_words.h"
+#include "core/i18n/msg/intake.h"
 
 enum {
     SEATS_MAX = 100000,

@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/station_periods.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/i18n/msg/hours.h"
 #include "core/i18n/text.h"
 
 struct closure_search {

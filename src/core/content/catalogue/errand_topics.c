@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/errands.h"
+#include "core/i18n/msg/errands.h"
 #include "core/i18n/text.h"
 
 /* Two errand names count as similar only if they share a word of at least LEAST_BYTES, which is

@@ -6,6 +6,9 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/errands.h"
+#include "core/i18n/msg/kiosk.h"
 #include "core/i18n/word_list.h"
 
 static const struct {

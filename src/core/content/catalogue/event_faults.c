@@ -8,6 +8,7 @@
 #include "core/content/catalogue/ended.h"
 #include "core/content/catalogue/presence.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/i18n/msg/editor.h"
 #include "core/i18n/text.h"
 
 enum { YEAR_DAYS = 366 };

@@ -5,6 +5,7 @@
 #include <stddef.h>
 
 #include "core/content/catalogue/fact_table.h"
+#include "core/i18n/msg/common.h"
 
 #define FACT_ROW(member, label, icon, surfaces)                                                    \
     {#member, offsetof(struct facts, member), label, icon, surfaces},

@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/intake.h"
 
 /* Returns the length of the word with which the text begins, or 0. */
 static size_t measure_word(const char *text, const char *words)

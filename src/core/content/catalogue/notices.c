@@ -8,6 +8,8 @@
 #include "base/utf8.h"
 #include "core/content/catalogue/ended.h"
 #include "core/content/catalogue/station_periods.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/kiosk.h"
 #include "core/i18n/text.h"
 #include "core/parse/numerals.h"
 

@@ -4,6 +4,7 @@
 #include "core/content/catalogue/ended.h"
 #include "core/content/catalogue/station_periods.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/i18n/msg/hours.h"
 #include "core/i18n/opening_words.h"
 #include "core/i18n/text.h"
 

@@ -2,6 +2,7 @@
 
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/turn.h"
+#include "core/i18n/msg/bookings.h"
 
 struct own_time own_time_find(const struct catalogue *catalogue, struct booked_time booked)
 {

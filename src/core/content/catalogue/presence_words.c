@@ -3,6 +3,10 @@
 #include <string.h>
 
 #include "core/content/catalogue/notices.h"
+#include "core/i18n/msg/hall.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/teams.h"
 #include "core/i18n/text.h"
 
 struct presence_words presence_say_now(const struct catalogue *catalogue,

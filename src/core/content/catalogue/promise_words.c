@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/station_periods.h"
+#include "core/i18n/msg/hours.h"
 #include "core/i18n/text.h"
 
 struct promise_words {

@@ -2,6 +2,9 @@
 
 #include <string.h>
 
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/setup.h"
+
 enum { ALL_WEEK = 0x7F, RANGE_LEAST = 3, LONGEST_MONTH = 31 };
 
 const char *rhythm_pick_word(struct arena *arena, enum lang lang, enum msg list, int place)

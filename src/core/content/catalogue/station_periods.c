@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/hours.h"
 #include "core/i18n/opening_words.h"
 
 static bool overlaps(const struct station_period *period, enum content_kind kind, instant from,

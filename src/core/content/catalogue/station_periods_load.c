@@ -3,6 +3,7 @@
 
 #include "core/content/catalogue/catalogue_read.h"
 #include "core/content/catalogue/station_periods.h"
+#include "core/i18n/msg/hours.h"
 #include "core/i18n/text.h"
 
 /* The stations lie in the caller's arena, so they may still be changed. */

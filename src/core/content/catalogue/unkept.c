@@ -2,6 +2,7 @@
 
 #include "core/content/catalogue/presence.h"
 #include "core/content/catalogue/promise_words.h"
+#include "core/i18n/msg/hours.h"
 #include "core/i18n/text.h"
 
 /* Returns the first time within a week of `from` at which a visitor could be given this time limit

@@ -7,6 +7,10 @@
 #include "core/content/diff/offer.h"
 #include "core/content/load/check.h"
 #include "core/content/load/week.h"
+#include "core/i18n/msg/content_keys.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/setup.h"
 #include "core/i18n/opening_words.h"
 
 #define SAY(wording, msg, ...) text_fmt((wording)->arena, (wording)->lang, msg, __VA_ARGS__)

@@ -9,6 +9,8 @@
 #include "core/content/diff/difference.h"
 #include "core/content/diff/offer.h"
 #include "core/domain/session.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/setup.h"
 #include "core/i18n/text.h"
 
 #define SAY(wording, msg, ...) text_fmt((wording)->arena, (wording)->lang, msg, __VA_ARGS__)

@@ -7,6 +7,8 @@
 #include "core/content/facts/stated.h"
 #include "core/content/facts/team_choices.h"
 #include "core/content/load/phrases.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/hours.h"
 
 /* One changed object. */
 struct change {

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/common.h"
 #include "core/parse/sign.h"
 #include "core/parse/value.h"
 

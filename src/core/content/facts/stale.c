@@ -7,6 +7,7 @@
 #include "core/content/facts/stated.h"
 #include "core/content/load/key_forms.h"
 #include "core/content/load/phrases.h"
+#include "core/i18n/msg/content_checks.h"
 
 enum { OLD_WORDS_MAX = 32 };
 

@@ -7,6 +7,9 @@
 #include "core/content/catalogue/catalogue_read.h"
 #include "core/content/load/check.h"
 #include "core/content/load/phrases.h"
+#include "core/i18n/msg/content_checks.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/setup.h"
 
 struct bookable stated_read_times(const json_t *object, struct arena *arena)
 {

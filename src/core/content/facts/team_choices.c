@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/facts/stated.h"
+#include "core/i18n/msg/setup.h"
 
 /* `was` is NULL for a new team, and `now` for a removed one. */
 static void change_choice(json_t *options, const char *id, const json_t *was, const json_t *now)

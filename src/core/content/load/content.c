@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/content/load/check.h"
 #include "core/content/load/trees.h"
+#include "core/i18n/msg/content_checks.h"
 
 enum { KNOWN_KEYS_MAX = 1021 };
 

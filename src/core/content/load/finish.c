@@ -5,6 +5,7 @@
 #include "base/file.h"
 #include "base/hash.h"
 #include "core/content/load/check.h"
+#include "core/i18n/msg/content_checks.h"
 #include "lib/image/picture.h"
 
 enum { FILE_NAME_MAX = 100 };

@@ -11,6 +11,7 @@
 #include "base/file.h"
 #include "base/str.h"
 #include "core/content/load/check.h"
+#include "core/i18n/msg/content_checks.h"
 
 enum { FILES_MAX = 500 };
 

@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/load/check.h"
+#include "core/i18n/msg/content_checks.h"
 #include "core/parse/sign.h"
 #include "core/parse/value.h"
 

@@ -7,6 +7,7 @@
 #include "base/utf8.h"
 #include "core/content/load/check.h"
 #include "core/content/load/on_screen.h"
+#include "core/i18n/msg/content_checks.h"
 
 enum { NOTES_MAX = 1000, ARGUMENTS_MAX = 9 };
 

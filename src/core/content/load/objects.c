@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/content/load/json_tree.h"
+#include "core/i18n/msg/content_checks.h"
 
 static bool has_tiles(const char *kind)
 {

@@ -1,5 +1,12 @@
 #include "core/content/load/on_screen.h"
 
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/content_checks.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/studio.h"
+#include "core/i18n/msg/teams.h"
+
 #define WORDING(name, arguments)                                                                   \
     {                                                                                              \
         MSG_FILE_##name, MSG_ON_SCREEN_##name, arguments                                           \

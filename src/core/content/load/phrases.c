@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "core/i18n/msg/content_checks.h"
 
 /* Returns where the phrase ends if the text begins with it, or NULL. Spaces and case do not count.
  */

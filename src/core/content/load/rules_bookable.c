@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "core/content/load/check.h"
+#include "core/i18n/msg/content_checks.h"
 
 static const struct place *place_of_key(const struct node *map, const char *key)
 {

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "core/content/load/check.h"
+#include "core/i18n/msg/content_checks.h"
 
 void check_span(struct checker *checker, const struct node *node)
 {

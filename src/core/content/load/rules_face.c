@@ -6,6 +6,9 @@
 #include "core/content/load/check.h"
 #include "core/content/load/rules_labels.h"
 #include "core/content/load/schema_group.h"
+#include "core/i18n/msg/content_checks.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/setup.h"
 
 void check_unique(struct checker *checker, const struct node *map, const char *key)
 {

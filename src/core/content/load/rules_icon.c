@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/content/load/check.h"
 #include "core/content/load/rules_shared.h"
+#include "core/i18n/msg/content_checks.h"
 
 struct all {
     const struct object *const *objects;

@@ -1,6 +1,7 @@
 #include "core/content/load/rules_labels.h"
 
 #include "core/content/catalogue/building.h"
+#include "core/i18n/msg/register.h"
 
 static struct text read_name(const struct node *label)
 {

@@ -5,6 +5,7 @@
 #include "core/content/catalogue/groups.h"
 #include "core/content/load/check.h"
 #include "core/content/load/menu_limits.h"
+#include "core/i18n/msg/content_checks.h"
 
 static const struct node *first_tile(const struct node *menu)
 {

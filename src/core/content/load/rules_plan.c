@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "core/content/load/check.h"
+#include "core/i18n/msg/content_checks.h"
 
 /* Compared with each other; of a longer list its length is the mistake. */
 enum { POINTS_MAX = 300, CODE_MAX = 200 };

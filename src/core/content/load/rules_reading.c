@@ -4,6 +4,7 @@
 
 #include "base/utf8.h"
 #include "core/content/load/check.h"
+#include "core/i18n/msg/content_checks.h"
 
 enum { SYLLABLE_MAX = 6 };
 

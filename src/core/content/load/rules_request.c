@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "core/content/load/schema_rules.h"
+#include "core/i18n/msg/content_checks.h"
 
 void check_within(struct checker *checker, const struct node *node)
 {

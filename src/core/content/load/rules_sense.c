@@ -6,6 +6,7 @@
 #include "core/content/load/check.h"
 #include "core/content/load/phrases.h"
 #include "core/content/load/rules_shared.h"
+#include "core/i18n/msg/content_checks.h"
 
 enum { ALL_WEEK = 0x7F, WORKING_WEEK = 0x1F };
 

@@ -1,6 +1,7 @@
 #include "core/content/load/rules_shared.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/editor.h"
 
 static void check_named(struct checker *checker, const struct object *holder, const struct node *id)
 {

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/content/load/check.h"
+#include "core/i18n/msg/content_checks.h"
 #include "lib/speech/wave.h"
 
 /* Bytes; an export may add a hash, and file systems end at 255. */

@@ -2,6 +2,8 @@
 #include <string.h>
 
 #include "core/content/load/check.h"
+#include "core/i18n/msg/content_checks.h"
+#include "core/i18n/msg/teams.h"
 
 enum { BADGE_LEN = 32 };
 

@@ -8,6 +8,9 @@
 #include "core/content/catalogue/errands.h"
 #include "core/content/load/check.h"
 #include "core/content/load/rules_shared.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/content_checks.h"
+#include "core/i18n/msg/studio.h"
 #include "core/parse/value.h"
 
 /* ---- one text ---- */

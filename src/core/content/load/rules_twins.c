@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/content/load/check.h"
+#include "core/i18n/msg/content_checks.h"
 
 static const char *find_title(const struct node *request)
 {

@@ -1,6 +1,7 @@
 #include "core/content/load/schema_group.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/editor.h"
 
 const struct rule also_in_item = {.type = VALUE_REF, .refs = KIND(CATEGORY)};
 

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "core/content/load/schema_rules.h"
+#include "core/i18n/msg/content_checks.h"
 
 enum { WORD_LIST_MAX = 2000, PAIRS_MAX = 20 };
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "core/content/load/check.h"
+#include "core/i18n/msg/content_checks.h"
 
 /* A content object at the top of a section: checked, numbered, remembered. */
 static void check_entry(struct checker *checker, const struct node *node,

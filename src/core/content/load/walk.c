@@ -5,6 +5,7 @@
 #include "base/utf8.h"
 #include "core/content/catalogue/week_json.h"
 #include "core/content/load/check.h"
+#include "core/i18n/msg/content_checks.h"
 
 static struct reference *refer(struct checker *checker, const struct node *node, uint64_t kinds)
 {

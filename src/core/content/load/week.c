@@ -1,6 +1,7 @@
 #include "core/content/load/week.h"
 
 #include "core/content/load/schema_rules.h"
+#include "core/i18n/msg/hours.h"
 #include "core/parse/spans.h"
 
 enum { SPANS_CHARACTERS = 60 };

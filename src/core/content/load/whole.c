@@ -9,6 +9,8 @@
 #include "core/content/load/rules_twins.h"
 #include "core/content/load/schema_group.h"
 #include "core/content/load/schema_rules.h"
+#include "core/i18n/msg/content_checks.h"
+#include "core/i18n/msg/editor.h"
 #include "lib/image/picture.h"
 
 struct index {

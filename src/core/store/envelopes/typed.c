@@ -8,6 +8,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/common.h"
 #include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
 #include "core/store/envelopes/open_envelope.h"

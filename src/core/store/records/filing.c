@@ -6,6 +6,7 @@
 #include "base/utf8.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/content/catalogue/filed_option.h"
+#include "core/i18n/msg/requests.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "core/store/records/query.h"

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
+#include "core/i18n/msg/content_checks.h"
 #include "core/store/internal.h"
 
 const char *reference_find_station(const struct reference_target *target)

@@ -9,6 +9,7 @@
 #include "core/domain/member_name.h"
 #include "core/domain/passed.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/common.h"
 #include "core/i18n/phrase.h"
 #include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"

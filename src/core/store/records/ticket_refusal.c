@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "core/i18n/msg/phone.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 

@@ -1,6 +1,7 @@
 #include "features/residents/import/account.h"
 
 #include "base/buf.h"
+#include "core/i18n/msg/register.h"
 #include "features/residents/lookup.h"
 
 enum {

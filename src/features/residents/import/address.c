@@ -9,6 +9,8 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/register.h"
 #include "core/parse/address_token.h"
 #include "core/parse/numerals.h"
 #include "features/residents/import/account.h"

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/register.h"
 #include "core/parse/moment.h"
 #include "core/parse/person_name.h"
 #include "core/parse/sign.h"

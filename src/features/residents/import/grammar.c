@@ -5,6 +5,8 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/register.h"
 #include "core/parse/numerals.h"
 #include "core/parse/person_name.h"
 #include "features/residents/import/sheet_people.h"

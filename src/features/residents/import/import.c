@@ -4,6 +4,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/i18n/msg/register.h"
 #include "core/store/internal.h"
 #include "features/residents/import/sheet.h"
 

@@ -12,6 +12,7 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/register.h"
 #include "core/parse/person_name.h"
 #include "core/store/internal.h"
 #include "features/residents/content.h"

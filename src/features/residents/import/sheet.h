@@ -4,6 +4,7 @@
 #define FEATURES_RESIDENTS_IMPORT_SHEET_H
 
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/msg/register.h"
 #include "core/i18n/text.h"
 #include "core/spreadsheet/spreadsheet.h"
 #include "features/residents/import/import.h"

@@ -3,6 +3,7 @@
 
 #include <jansson.h>
 
+#include "core/i18n/msg/register.h"
 #include "features/residents/details.h"
 #include "features/residents/import/sheet.h"
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/register.h"
 #include "features/residents/content.h"
 #include "features/residents/details.h"
 #include "features/residents/import/sheet_people.h"

@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "core/content/catalogue/building.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/register.h"
 #include "core/parse/numerals.h"
 #include "features/residents/content.h"
 #include "features/residents/import/grammar.h"

@@ -8,6 +8,8 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/register.h"
 #include "core/parse/numerals.h"
 #include "features/residents/content.h"
 #include "features/residents/import/account.h"

@@ -3,6 +3,9 @@
 #include <string.h>
 
 #include "base/hash.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/register.h"
 #include "core/store/internal.h"
 #include "features/residents/import/account.h"
 #include "features/residents/import/grammar.h"

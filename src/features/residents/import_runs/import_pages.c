@@ -5,6 +5,9 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/privacy.h"
+#include "core/i18n/msg/register.h"
 #include "core/store/envelopes/erasure.h"
 #include "core/store/internal.h"
 #include "features/residents/pages.h"

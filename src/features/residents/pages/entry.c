@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/domain/phone.h"
+#include "core/i18n/msg/register.h"
 #include "core/pages/form.h"
 #include "features/residents/alike.h"
 #include "features/residents/content.h"

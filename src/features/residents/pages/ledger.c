@@ -2,6 +2,10 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/privacy.h"
+#include "core/i18n/msg/register.h"
 #include "core/store/envelopes/erasure.h"
 #include "features/residents/content.h"
 #include "features/residents/details.h"

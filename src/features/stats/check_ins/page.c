@@ -1,5 +1,7 @@
 /* The page of riders' check-ins: a month by day, or a quarter or a year by month. */
 #include "core/fleet/name.h"
+#include "core/i18n/msg/riders.h"
+#include "core/i18n/msg/tables.h"
 #include "core/pages/table.h"
 #include "core/store/internal.h"
 #include "features/stats/check_ins/tally.h"

@@ -1,6 +1,7 @@
 /* Figures, their tables, the street's forms and maps (features/stats/indicators/content.h). */
 #include "base/str.h"
 #include "core/content/load/schema_rules.h"
+#include "core/i18n/msg/content_checks.h"
 #include "features/stats/indicators/content.h"
 
 enum { AGE_MOST = 120, AMOUNT_MOST = 10000000 };

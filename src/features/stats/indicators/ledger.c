@@ -1,6 +1,7 @@
 /* The ledger of figures (features/stats/indicators/pages.h): its first page, and that of each grid.
  */
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
 #include "core/store/mechanism.h"
 #include "features/stats/indicators/content.h"
 #include "features/stats/indicators/history.h"

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/hours.h"
 #include "core/i18n/text.h"
 
 enum { FIRST_YEAR = 2000, LAST_YEAR = 2099, WEEK_DAYS = 7 };

@@ -1,5 +1,6 @@
 #include "features/stats/indicators/on_time.h"
 
+#include "core/i18n/msg/figures.h"
 #include "core/i18n/text.h"
 
 bool on_time_divides(const struct figure *figure, const struct figure *whole)

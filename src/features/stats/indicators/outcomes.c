@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
 #include "core/store/internal.h"
 #include "core/store/measure_sql.h"
 #include "core/store/records/promised.h"

@@ -4,6 +4,8 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/timetable.h"
 #include "features/residents/people.h"
 #include "features/stats/indicators/content.h"
 #include "features/stats/indicators/measure.h"

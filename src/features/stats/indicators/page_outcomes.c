@@ -1,4 +1,5 @@
 /* The page of how requests ended, with a row for each outside party. */
+#include "core/i18n/msg/figures.h"
 #include "features/stats/indicators/outcomes.h"
 #include "features/stats/indicators/view.h"
 

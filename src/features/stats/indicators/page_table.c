@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
 #include "features/stats/indicators/total_name.h"
 #include "features/stats/indicators/view.h"
 

@@ -1,3 +1,4 @@
+#include "core/i18n/msg/figures.h"
 #include "features/stats/indicators/pages.h"
 #include "features/stats/indicators/content.h"
 #include "features/stats/indicators/silence.h"

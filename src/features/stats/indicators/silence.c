@@ -4,6 +4,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/fleet/name.h"
 #include "core/fleet/trouble.h"
+#include "core/i18n/msg/figures.h"
 #include "core/store/ops/fleet.h"
 #include "lib/db/db.h"
 

@@ -1,5 +1,7 @@
 #include "features/stats/indicators/view.h"
 
+#include "core/i18n/msg/figures.h"
+
 void view_begin(struct figures_view *view, const char *title, const char *tail)
 {
     struct ledger_call *call = view->call;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
 #include "core/i18n/text.h"
 #include "features/lending/content.h"
 #include "features/matching/content.h"

@@ -1,6 +1,7 @@
 #include "features/stats/key_figures/key_figures.h"
 
 #include "base/hash.h"
+#include "core/i18n/msg/figures.h"
 #include "core/store/internal.h"
 #include "features/stats/indicators/row_totals.h"
 

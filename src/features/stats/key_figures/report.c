@@ -1,6 +1,7 @@
 #include "features/stats/key_figures/report.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
 
 enum { EM_STATION = 8 };
 

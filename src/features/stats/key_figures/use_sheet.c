@@ -1,5 +1,7 @@
 #include "features/stats/key_figures/use_sheet.h"
 
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/use.h"
 #include "features/kiosk_use/totals.h"
 
 /* Begins a table and writes its heading row: "station", then the `n` headings in `heads`. The first

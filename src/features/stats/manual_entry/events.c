@@ -4,6 +4,8 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/register.h"
 #include "core/parse/value.h"
 #include "features/teams/content.h"
 #include "features/teams/recap.h"

@@ -6,6 +6,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/i18n/phrase.h"
 #include "core/pages/form.h"
 #include "core/store/envelopes/typed.h"

@@ -3,6 +3,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/register.h"
 #include "features/stats/indicators/content.h"
 
 #define DIGITS "0123456789"

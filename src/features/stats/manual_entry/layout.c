@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/register.h"
 #include "features/stats/manual_entry/own_report.h"
 
 enum { HEADER_WITHIN = 20, HEADER_ROWS_MAX = 4, ROWS_ASKED = 60, OCTOBER = 10 };

@@ -2,6 +2,10 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/register.h"
+#include "core/i18n/msg/tables.h"
 #include "core/pages/table.h"
 #include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"

@@ -1,6 +1,8 @@
 #include "features/stats/manual_entry/own_report.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/register.h"
 #include "core/i18n/phrase.h"
 #include "features/stats/indicators/content.h"
 

@@ -5,6 +5,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/register.h"
 #include "core/store/internal.h"
 #include "features/stats/indicators/content.h"
 #include "features/stats/manual_entry/events.h"

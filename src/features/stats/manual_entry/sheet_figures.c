@@ -4,6 +4,8 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/register.h"
 #include "core/store/internal.h"
 #include "features/stats/manual_entry/pages.h"
 #include "features/stats/manual_entry/sheets.h"

@@ -4,6 +4,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
 #include "features/teams/content.h"
 
 static struct sheet_row row_of(struct import *import, struct spot spot, int *column)

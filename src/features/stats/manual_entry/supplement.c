@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/domain/member.h"
+#include "core/i18n/msg/figures.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/register.h"
 #include "features/stats/manual_entry/layout.h"
 #include "features/stats/manual_entry/own_report.h"
 

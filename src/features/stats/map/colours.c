@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
 #include "features/residents/people.h"
 #include "features/stats/map/pages.h"
 

@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
+#include "core/i18n/msg/figures.h"
 #include "features/stats/indicators/content.h"
 
 /* ---- what its pages share ---- */

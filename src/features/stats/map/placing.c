@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
 #include "features/stats/map/pages.h"
 
 enum { STEP = 100, SMALL_STEP = 15 }; /* permille */

@@ -4,6 +4,9 @@
 #include <string.h>
 
 #include "core/domain/booking_sql.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/timetable.h"
 #include "core/store/internal.h"
 #include "features/stats/indicators/measure.h"
 #include "features/stats/indicators/subjects.h"

@@ -1,6 +1,7 @@
 /* Papers whose cells are figures: the street's forms, and overviews. */
 #include <string.h>
 
+#include "core/i18n/msg/figures.h"
 #include "features/stats/reports/making.h"
 
 /* ---- what both have ---- */

@@ -3,6 +3,7 @@
 #include <assert.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
 #include "features/stats/indicators/silence.h"
 
 struct making making_begin(const struct paper_order *order, struct arena *arena,

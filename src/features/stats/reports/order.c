@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
 #include "features/stats/indicators/outcomes.h"
 #include "features/stats/reports/making.h"
 

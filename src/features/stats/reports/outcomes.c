@@ -1,5 +1,6 @@
 /* How requests ended and how each outside party did: a paper of its own, and the second sheet of a
  * form that counts requests. */
+#include "core/i18n/msg/figures.h"
 #include "features/stats/indicators/outcomes.h"
 #include "features/stats/reports/making.h"
 

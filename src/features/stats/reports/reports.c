@@ -11,6 +11,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/timetable.h"
 #include "core/store/mechanism.h"
 #include "features/stats/indicators/content.h"
 #include "features/stats/indicators/count.h"

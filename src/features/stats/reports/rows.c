@@ -2,6 +2,8 @@
  * place finer than a grid, and one that is confidential only its day and amount. */
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/timetable.h"
 #include "core/store/records/retired.h"
 #include "features/stats/indicators/outcomes.h"
 #include "features/stats/indicators/past_requests.h"

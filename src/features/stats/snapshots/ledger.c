@@ -1,6 +1,7 @@
 #include "features/stats/snapshots/ledger.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
 #include "features/stats/indicators/pages.h"
 #include "features/stats/snapshots/census.h"
 #include "features/stats/snapshots/portrait.h"

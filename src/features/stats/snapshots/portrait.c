@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/riders/board.h"

@@ -3,6 +3,7 @@
  * its heads. The document is laid out twice, first without ink, to know how many pages it has. */
 #include <cairo-pdf.h>
 
+#include "core/i18n/msg/figures.h"
 #include "core/i18n/text.h"
 #include "features/stats/writers/type.h"
 #include "features/stats/writers/writers.h"

@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/crypto/phone_code.h"
+#include "core/i18n/msg/phone.h"
 #include "hub/public/frame/allow.h"
 #include "hub/public/frame/page.h"
 #include "service/public/station_pages.h"

@@ -1,6 +1,8 @@
 #include "hub/public/form/crisis.h"
 
 #include "core/content/catalogue/presence.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/search.h"
 #include "features/escalation/reach.h"
 #include "hub/public/frame/page.h"
 #include "service/intent/draft.h"

@@ -5,6 +5,11 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
+#include "core/i18n/msg/additions.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/phone.h"
+#include "core/i18n/msg/privacy.h"
 #include "core/store/body.h"
 #include "service/intent/addition.h"
 #include "service/intent/answer_text.h"

@@ -2,6 +2,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/phone.h"
+#include "core/i18n/msg/staff.h"
 #include "hub/form/form.h"
 #include "hub/public/frame/page.h"
 

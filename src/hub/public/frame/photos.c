@@ -1,6 +1,7 @@
 #include "hub/public/frame/photos.h"
 
 #include "base/hash.h"
+#include "core/i18n/msg/phone.h"
 #include "core/staff/envelope.h"
 #include "core/staff/stead.h"
 #include "features/requests/notes.h"

@@ -4,6 +4,10 @@
 #include <strings.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/ctl.h"
+#include "core/i18n/msg/phone.h"
+#include "core/i18n/msg/staff.h"
 #include "hub/http/http_sieve.h"
 #include "hub/public/frame/page.h"
 

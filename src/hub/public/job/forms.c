@@ -2,6 +2,7 @@
 #include <assert.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/jobs.h"
 #include "hub/public/files.h"
 #include "hub/public/job/parts.h"
 

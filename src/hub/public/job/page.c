@@ -3,6 +3,8 @@
 
 #include "base/str.h"
 #include "core/i18n/door.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/jobs.h"
 #include "core/store/envelopes/typed.h"
 #include "features/requests/photos.h"
 #include "hub/public/files.h"

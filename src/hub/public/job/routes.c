@@ -2,6 +2,8 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/requests.h"
 #include "core/i18n/phrase.h"
 #include "core/staff/envelope.h"
 #include "core/staff/stead.h"

@@ -3,6 +3,7 @@
 #include <jansson.h>
 #include <stdlib.h>
 
+#include "core/i18n/msg/phone.h"
 #include "hub/public/files.h"
 
 enum { KEPT_DAYS = 90, SHOWN = 200 };

@@ -1,6 +1,7 @@
 #include <string.h>
 
 #include "base/base64.h"
+#include "core/i18n/msg/phone.h"
 #include "hub/html/components.h"
 #include "hub/public/report/report.h"
 

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/phone.h"
 #include "features/emergency/life.h"
 #include "hub/public/frame/allow.h"
 #include "hub/public/report/report.h"

@@ -4,6 +4,12 @@
 #include "base/str.h"
 #include "core/content/catalogue/on_offer.h"
 #include "core/content/catalogue/rhythm_words.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/events.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/phone.h"
 #include "features/booking/free_places.h"
 #include "hub/public/station/station.h"
 

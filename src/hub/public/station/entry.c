@@ -3,6 +3,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/phone.h"
 #include "hub/form/losses.h"
 #include "hub/form/pasted.h"
 #include "hub/public/frame/allow.h"

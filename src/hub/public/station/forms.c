@@ -1,5 +1,6 @@
 /* The links from the station's pages to the forms of hub/public/report. */
 #include "base/url.h"
+#include "core/i18n/msg/phone.h"
 #include "features/requests/jot.h"
 #include "hub/public/station/station.h"
 #include "service/intent/by_service.h"

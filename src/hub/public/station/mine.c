@@ -3,6 +3,7 @@
  * so nothing can tell of them earlier. */
 #include "core/content/catalogue/own_time.h"
 #include "core/i18n/booking_words.h"
+#include "core/i18n/msg/phone.h"
 #include "core/staff/envelope.h"
 #include "hub/public/frame/allow.h"
 #include "hub/public/kept/kept.h"

@@ -1,6 +1,7 @@
 /* The parts that the station's pages share. */
 #include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/services.h"
+#include "core/i18n/msg/phone.h"
 #include "hub/public/files.h"
 #include "hub/public/station/station.h"
 

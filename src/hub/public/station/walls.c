@@ -1,5 +1,7 @@
 /* A wall with its postings, and one posting with the form that claims it. */
 #include "base/str.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/phone.h"
 #include "features/wall/answered.h"
 #include "features/wall/posting.h"
 #include "hub/public/station/station.h"

@@ -1,6 +1,8 @@
 /* The usual week as a small table. */
 #include "core/content/catalogue/on_offer.h"
 #include "core/content/catalogue/station_periods.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/phone.h"
 #include "core/i18n/opening_words.h"
 #include "hub/public/station/station.h"
 

@@ -1,5 +1,11 @@
 /* The forms of a ticket's page. A step that cannot be undone is folded away and asks once more. */
 #include "base/str.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/phone.h"
+#include "core/i18n/msg/tickets.h"
 #include "features/requests/photos.h"
 #include "hub/html/rating.h"
 #include "hub/public/ticket/parts.h"

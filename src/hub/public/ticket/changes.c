@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/bookings.h"
 #include "hub/public/ticket/parts.h"
 #include "service/staff_api/held.h"
 

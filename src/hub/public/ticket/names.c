@@ -2,6 +2,10 @@
  * fields begin empty, because a link can be forwarded and the page must show no stored name. */
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/phone.h"
+#include "core/i18n/msg/tables.h"
 #include "features/booking/collect.h"
 #include "features/contacts/rename.h"
 #include "hub/public/ticket/parts.h"

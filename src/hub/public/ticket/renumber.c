@@ -1,6 +1,9 @@
 /* Correcting a mistyped phone number on the page that confirms a new booking
  * (features/contacts/rename.h). It takes the same texted code and limits as the booking did. */
 #include "base/str.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/phone.h"
 #include "features/contacts/rename.h"
 #include "hub/public/frame/allow.h"
 #include "hub/public/ticket/parts.h"

@@ -4,6 +4,9 @@
 
 #include "base/str.h"
 #include "base/url.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/phone.h"
+#include "core/i18n/msg/tickets.h"
 #include "core/i18n/phrase.h"
 #include "core/staff/slip_code.h"
 #include "core/staff/stead.h"

@@ -1,4 +1,6 @@
 /* 补一句 on a phone (features/requests/additions.h). */
+#include "core/i18n/msg/additions.h"
+#include "core/i18n/msg/phone.h"
 #include "features/requests/additions.h"
 #include "hub/form/form.h"
 #include "hub/public/form/crisis.h"

@@ -4,6 +4,9 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/msg/administration.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/kiosk.h"
 #include "core/staff/member.h"
 #include "hub/form/form.h"
 #include "hub/web/administration/mention_card.h"

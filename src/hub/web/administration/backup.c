@@ -6,6 +6,8 @@
 
 #include "base/str.h"
 #include "core/crypto/recovery.h"
+#include "core/i18n/msg/backups.h"
+#include "core/i18n/msg/counter.h"
 #include "core/staff/administration.h"
 #include "features/backup_copies/places.h"
 #include "features/health/health.h"

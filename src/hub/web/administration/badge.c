@@ -2,6 +2,11 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/administration.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/teams.h"
 #include "core/staff/member.h"
 #include "hub/web/administration/mention_card.h"
 #include "hub/web/administration/parts.h"

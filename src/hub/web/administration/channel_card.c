@@ -1,4 +1,5 @@
 /* The overview's card of the channels. They are set up on the pages of the notifications. */
+#include "core/i18n/msg/administration.h"
 #include "features/notifications/pages.h"
 #include "hub/web/administration/parts.h"
 

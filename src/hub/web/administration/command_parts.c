@@ -1,5 +1,6 @@
 /* The parts of remote help that the kiosks' card, a kiosk's page and the log share. */
 #include "core/fleet/manage.h"
+#include "core/i18n/msg/devices.h"
 #include "hub/web/administration/parts.h"
 
 void admin_put_command_button(struct html *html, const char *kiosk, enum remote_kind kind)

@@ -5,6 +5,8 @@
 #include "base/str.h"
 #include "core/fleet/enrol_code.h"
 #include "core/fleet/manage.h"
+#include "core/i18n/msg/administration.h"
+#include "core/i18n/msg/setup.h"
 #include "hub/form/form.h"
 #include "hub/web/administration/parts.h"
 #include "service/setup/station.h"

@@ -1,6 +1,7 @@
 /* Naming and retiring a kiosk. */
 #include "base/str.h"
 #include "core/fleet/manage.h"
+#include "core/i18n/msg/administration.h"
 #include "hub/web/administration/parts.h"
 
 static void begin_page(struct turn *turn, struct html *html, enum msg title,

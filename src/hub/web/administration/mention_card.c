@@ -1,5 +1,6 @@
 #include "hub/web/administration/mention_card.h"
 
+#include "core/i18n/msg/messages.h"
 #include "core/pages/web_root.h"
 #include "features/roster/mentions.h"
 #include "hub/html/components.h"

@@ -6,6 +6,8 @@
 #include "base/utf8.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/crypto/enrolment.h"
+#include "core/i18n/msg/administration.h"
+#include "core/i18n/msg/counter.h"
 #include "core/staff/member.h"
 #include "hub/form/form.h"
 #include "hub/web/station.h"

@@ -3,6 +3,8 @@
 
 #include "base/str.h"
 #include "core/fleet/manage.h"
+#include "core/i18n/msg/administration.h"
+#include "core/i18n/msg/devices.h"
 #include "hub/web/administration/parts.h"
 
 enum { COMMANDS_SHOWN = 8, FIELD_SIZE = 24 };

@@ -1,5 +1,6 @@
 #include "hub/web/administration/review_row.h"
 
+#include "core/i18n/msg/teams.h"
 #include "core/pages/web_root.h"
 #include "features/posts/review.h"
 #include "hub/html/components.h"

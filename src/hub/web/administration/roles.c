@@ -1,4 +1,6 @@
 /* What each role may do, read from the table of rights itself. */
+#include "core/i18n/msg/administration.h"
+#include "core/i18n/msg/care.h"
 #include "hub/web/administration/parts.h"
 
 static const struct {

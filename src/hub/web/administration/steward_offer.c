@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/content/diff/copy.h"
+#include "core/i18n/msg/setup.h"
 #include "core/staff/member.h"
 #include "features/studio/object_batch.h"
 #include "hub/form/form.h"

@@ -2,6 +2,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/counter.h"
 #include "core/staff/member.h"
 #include "hub/html/moment_field.h"
 #include "hub/web/alarm_chain/parts.h"

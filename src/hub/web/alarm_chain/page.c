@@ -1,5 +1,7 @@
 /* The answer, the links, and tonight's ladder. */
 #include "base/str.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/intake.h"
 #include "features/alarm_chain/assumed.h"
 #include "features/escalation/content.h"
 #include "features/notifications/pages.h"

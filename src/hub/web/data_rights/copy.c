@@ -2,6 +2,7 @@
  */
 #include "features/data_rights/copy.h"
 
+#include "core/i18n/msg/privacy.h"
 #include "hub/web/data_rights/parts.h"
 #include "hub/web/frame.h"
 

@@ -3,6 +3,9 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/privacy.h"
 #include "core/staff/administration.h"
 #include "features/data_rights/copy.h"
 #include "features/data_rights/erase.h"

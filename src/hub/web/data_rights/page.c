@@ -3,6 +3,8 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/privacy.h"
+#include "core/i18n/msg/tables.h"
 #include "core/i18n/titled_name.h"
 #include "core/store/envelopes/erasure.h"
 #include "features/booking/slip_dates.h"

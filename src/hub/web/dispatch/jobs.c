@@ -4,6 +4,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/counter.h"
 #include "core/staff/stead.h"
 #include "core/store/body.h"
 #include "features/publishing/unpublished.h"

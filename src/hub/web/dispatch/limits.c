@@ -6,6 +6,7 @@
 
 #define LOG_MODULE "counter"
 #include "base/log.h"
+#include "core/i18n/msg/counter.h"
 
 enum { BAD_REQUEST = 400, ADDRESS_TOO_LONG = 414, TOO_LARGE = 422 };
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/counter.h"
 #include "hub/form/form.h"
 #include "hub/web/shell/html.h"
 

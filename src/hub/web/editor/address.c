@@ -5,6 +5,8 @@
 #include "base/str.h"
 #include "core/content/diff/copy.h"
 #include "core/content/load/check.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/editor.h"
 #include "features/studio/drafts.h"
 #include "features/studio/object_batch.h"
 #include "hub/web/editor/editor.h"

@@ -7,6 +7,7 @@
 #include "core/content/diff/copy.h"
 #include "core/content/diff/shared.h"
 #include "core/content/load/schema_rules.h"
+#include "core/i18n/msg/editor.h"
 #include "core/staff/member.h"
 #include "features/stats/indicators/measure_list.h"
 #include "features/studio/object_batch.h"

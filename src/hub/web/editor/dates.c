@@ -5,6 +5,8 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/content/diff/copy.h"
 #include "core/content/load/check.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/timetable.h"
 #include "hub/web/editor/sheet.h"
 
 enum { DATES_SHOWN = 3, DAYS_AHEAD = 2 * 366, WHY_SIZE = 200 };

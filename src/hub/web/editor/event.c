@@ -6,6 +6,8 @@
 #include "core/content/catalogue/event_faults.h"
 #include "core/content/diff/copy.h"
 #include "core/content/facts/follow.h"
+#include "core/i18n/msg/content_keys.h"
+#include "core/i18n/msg/editor.h"
 #include "features/studio/event_defaults.h"
 #include "features/studio/object_batch.h"
 #include "hub/html/moment_field.h"

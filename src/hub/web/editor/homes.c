@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/editor.h"
 #include "hub/web/editor/sheet.h"
 #include "hub/web/shell/html.h"
 

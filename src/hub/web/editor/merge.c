@@ -2,6 +2,8 @@
 #include "base/str.h"
 #include "core/content/diff/describe.h"
 #include "core/content/diff/edit_merge.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/studio.h"
 #include "features/studio/draft_content.h"
 #include "features/studio/object_batch.h"
 #include "hub/web/editor/sheet.h"

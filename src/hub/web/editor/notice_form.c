@@ -3,6 +3,7 @@
 
 #include "base/utf8.h"
 #include "core/content/load/check.h"
+#include "core/i18n/msg/editor.h"
 #include "hub/web/editor/sheet.h"
 
 static const char *path_in(const struct sheet *sheet, const char *key, enum lang lang)

@@ -2,6 +2,8 @@
 #include "base/str.h"
 #include "core/content/catalogue/ended.h"
 #include "core/content/diff/edit.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/setup.h"
 #include "features/studio/drafts.h"
 #include "features/studio/object_batch.h"
 #include "hub/web/editor/editor.h"

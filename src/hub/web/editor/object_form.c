@@ -7,6 +7,8 @@
 #include "core/content/catalogue/week_json.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/editable.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/tables.h"
 #include "features/studio/event_defaults.h"
 #include "features/studio/object_batch.h"
 #include "features/studio/object_scope.h"

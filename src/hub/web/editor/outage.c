@@ -9,6 +9,8 @@
 #include "core/content/catalogue/notices.h"
 #include "core/content/diff/copy.h"
 #include "core/content/load/check.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/tables.h"
 #include "hub/html/moment_field.h"
 #include "hub/web/editor/sheet.h"
 #include "hub/web/shell/html.h"

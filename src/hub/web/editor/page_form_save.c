@@ -5,6 +5,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/i18n/msg/editor.h"
 #include "core/staff/station_choice.h"
 #include "features/studio/drafts.h"
 #include "features/studio/object_batch.h"

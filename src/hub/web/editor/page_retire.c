@@ -1,4 +1,5 @@
 /* The page that asks whether to retire an object, and says what goes with it. */
+#include "core/i18n/msg/editor.h"
 #include "features/studio/object_scope.h"
 #include "hub/form/form.h"
 #include "hub/web/editor/place.h"

@@ -5,6 +5,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/i18n/msg/editor.h"
 #include "features/studio/drafts.h"
 #include "hub/web/editor/editor.h"
 #include "hub/web/page_studio.h"

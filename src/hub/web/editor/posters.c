@@ -3,6 +3,9 @@
  * staff and kiosks running release 0.8 see. */
 #include "base/str.h"
 #include "core/content/diff/edit.h"
+#include "core/i18n/msg/content_checks.h"
+#include "core/i18n/msg/content_keys.h"
+#include "core/i18n/msg/editor.h"
 #include "core/staff/station_choice.h"
 #include "features/publishing/uploads.h"
 #include "features/studio/object_batch.h"

@@ -6,6 +6,7 @@
 #include "core/content/diff/copy.h"
 #include "core/content/diff/privacy.h"
 #include "core/content/load/typed_key.h"
+#include "core/i18n/msg/privacy.h"
 #include "hub/form/pasted.h"
 #include "hub/web/editor/sheet.h"
 #include "hub/web/pictures/field.h"

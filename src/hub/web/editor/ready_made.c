@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/tables.h"
 
 /* Returns the path of the field for an asked key. Returns NULL if the example's value may stay, if
  * the event form insists on a value by itself, or if the key no longer applies. */

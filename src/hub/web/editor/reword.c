@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/editor.h"
 #include "hub/web/editor/sheet.h"
 
 static const char *const quotes[][2] = {{"\u201c", "\u201d"}, {"\"", "\""}};

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/editor.h"
 #include "features/studio/object_batch.h"
 
 bool service_form_is_wanted(const struct sheet *sheet)

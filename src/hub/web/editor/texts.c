@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/content/diff/copy.h"
+#include "core/i18n/msg/editor.h"
 #include "hub/form/pasted.h"
 #include "hub/web/editor/sheet.h"
 

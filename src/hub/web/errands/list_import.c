@@ -10,6 +10,8 @@
 #include "base/str.h"
 #include "core/content/diff/edit.h"
 #include "core/content/diff/release.h"
+#include "core/i18n/msg/errands.h"
+#include "core/i18n/msg/register.h"
 #include "features/errands/plan.h"
 #include "features/publishing/publication.h"
 #include "hub/form/upload.h"

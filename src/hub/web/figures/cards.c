@@ -1,4 +1,5 @@
 /* Each key figure with the period before, its base and its trend. */
+#include "core/i18n/msg/figures.h"
 #include "hub/web/figures/view.h"
 
 /* A smaller fall of a rate is not pointed out. */

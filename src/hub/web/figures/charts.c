@@ -1,5 +1,6 @@
 /* Draws the statistics page's charts as inline SVG. Horizontal positions are percentages and
  * vertical ones are pixels, so a chart fits any width and its text keeps its size. */
+#include "core/i18n/msg/figures.h"
 #include "hub/web/figures/view.h"
 
 enum { LAST = KEY_TREND_MONTHS - 1 };

@@ -3,6 +3,8 @@
 #include "hub/web/figures/figures.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/figures.h"
 #include "features/publishing/publication.h"
 #include "features/stats/indicators/silence.h"
 #include "features/stats/key_figures/report.h"

@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/msg/figures.h"
 
 /* For each length, the menu offers the current period and `earlier` periods before it. */
 static const struct {

@@ -1,4 +1,5 @@
 /* Renders the statistics report's tables, and the table of monthly figures, as HTML. */
+#include "core/i18n/msg/figures.h"
 #include "hub/web/figures/view.h"
 
 static void put_cell(const struct figures_page *page, const struct paper_cell *cell)

@@ -1,5 +1,7 @@
 #include "hub/web/figures/view.h"
 
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/hours.h"
 #include "features/stats/indicators/view.h"
 
 const char *figures_name(const struct figures_page *page, enum key_figure key)

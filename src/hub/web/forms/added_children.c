@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/forms.h"
 #include "core/staff/envelope.h"
 #include "core/staff/stead.h"
 #include "core/store/body.h"

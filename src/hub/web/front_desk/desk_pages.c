@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "base/url.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/counter.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
 #include "features/booking/slip_dates.h"

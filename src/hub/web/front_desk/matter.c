@@ -1,6 +1,7 @@
 #include "hub/web/front_desk/matter.h"
 
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/msg/tickets.h"
 #include "core/i18n/text.h"
 #include "core/store/body.h"
 

@@ -1,4 +1,5 @@
 /* The changes that a booking's holder has made on her phone, beside its slip. */
+#include "core/i18n/msg/bookings.h"
 #include "features/booking/by_phone.h"
 #include "hub/web/front_desk/front_desk.h"
 

@@ -4,6 +4,8 @@
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/fleet/name.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/staff.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
 #include "core/store/records/query.h"

@@ -4,6 +4,9 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/listening.h"
+#include "core/i18n/msg/staff.h"
 #include "core/i18n/passed_words.h"
 #include "core/i18n/titled_name.h"
 #include "core/store/body.h"

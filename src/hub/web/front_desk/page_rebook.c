@@ -2,6 +2,9 @@
  */
 #include <jansson.h>
 
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/counter.h"
 #include "core/store/body.h"
 #include "hub/web/forms/added_children.h"
 #include "hub/web/front_desk/front_desk.h"

@@ -2,6 +2,9 @@
 #include <jansson.h>
 
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/lending.h"
+#include "core/i18n/msg/staff.h"
 #include "features/lending/content.h"
 #include "features/lending/receipts.h"
 #include "hub/web/front_desk/front_desk.h"

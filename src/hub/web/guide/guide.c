@@ -1,6 +1,8 @@
 #include "hub/web/guide/guide.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/tables.h"
 #include "hub/html/files.h"
 #include "hub/web/frame.h"
 

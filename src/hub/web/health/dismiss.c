@@ -1,5 +1,7 @@
 /* A manager dismisses a warning, or restores it. */
 #include "base/str.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/staff.h"
 #include "core/staff/administration.h"
 #include "core/store/body.h"
 #include "features/health/dismissal.h"

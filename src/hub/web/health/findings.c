@@ -5,6 +5,9 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/administration.h"
+#include "core/i18n/msg/backups.h"
+#include "core/i18n/msg/staff.h"
 #include "features/health/dismissal.h"
 #include "hub/web/administration/administration.h"
 

@@ -2,6 +2,10 @@
 
 #include "base/str.h"
 #include "core/domain/phone.h"
+#include "core/i18n/msg/content_keys.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/messages.h"
+#include "core/i18n/msg/setup.h"
 #include "core/i18n/opening_words.h"
 #include "core/parse/spans.h"
 #include "core/parse/value.h"

@@ -4,6 +4,8 @@
 #include "core/content/catalogue/week_json.h"
 #include "core/content/diff/copy.h"
 #include "core/content/load/check.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/hours.h"
 #include "core/i18n/opening_words.h"
 #include "features/publishing/publication.h"
 #include "features/studio/object_batch.h"

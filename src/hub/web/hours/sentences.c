@@ -2,6 +2,10 @@
 
 #include "core/content/catalogue/presence.h"
 #include "core/content/catalogue/promise_words.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/hall.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/kiosk.h"
 #include "core/i18n/opening_words.h"
 #include "hub/html/components.h"
 

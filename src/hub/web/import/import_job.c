@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/register.h"
 #include "features/residents/import_runs/import_writer.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/page_studio.h"

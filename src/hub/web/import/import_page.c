@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/register.h"
 #include "core/spreadsheet/spreadsheet.h"
 #include "features/residents/import/import.h"
 #include "features/residents/pages.h"

@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "base/url.h"
 #include "core/content/catalogue/building.h"
+#include "core/i18n/msg/intake.h"
 #include "core/staff/stead.h"
 #include "core/store/ops/submit.h"
 #include "features/emergency/life.h"

@@ -1,6 +1,12 @@
 /* What surrounds the questions on every page of the telephone intake. */
 #include "base/str.h"
 #include "core/content/catalogue/fact_table.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/staff.h"
 #include "hub/form/losses.h"
 #include "hub/web/frame.h"
 #include "hub/web/intake/call.h"

@@ -2,6 +2,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/intake.h"
 #include "features/emergency/content.h"
 #include "hub/form/form.h"
 #include "hub/web/counter_private.h"

@@ -1,6 +1,11 @@
 /* The pages on which staff book a session for a caller. */
 #include "core/domain/number.h"
 #include "core/i18n/booking_words.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/timetable.h"
 #include "core/staff/member.h"
 #include "core/store/records/query.h"
 #include "features/booking/slip_dates.h"

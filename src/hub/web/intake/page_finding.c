@@ -1,5 +1,7 @@
 /* The page on which a member files what she has found herself: /new/found, and /new/found/KIND. */
 #include "base/str.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/intake.h"
 #include "features/duplicates/ties.h"
 #include "features/requests/finding.h"
 #include "hub/html/moment_field.h"

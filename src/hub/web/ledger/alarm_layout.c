@@ -4,6 +4,9 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/staff.h"
 #include "features/emergency/alarm.h"
 #include "features/escalation/on_duty.h"
 #include "features/sensors/danger.h"

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/tables.h"
 #include "core/pages/ledger.h"
 #include "core/staff/envelope.h"
 #include "hub/web/ledger/ledger_private.h"

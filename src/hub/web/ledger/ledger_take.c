@@ -3,6 +3,8 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/tables.h"
 #include "hub/form/form.h"
 #include "hub/web/forms/typed.h"
 #include "hub/web/ledger/ledger_private.h"

@@ -2,6 +2,7 @@
 #include "features/lending/away.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/lending.h"
 #include "hub/web/lending/parts.h"
 
 const char *lending_name_station(const struct lending_place *place, const char *id)

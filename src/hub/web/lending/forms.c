@@ -7,6 +7,8 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/domain/phone.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/lending.h"
 #include "core/staff/envelope.h"
 #include "core/staff/stead.h"
 #include "core/store/body.h"

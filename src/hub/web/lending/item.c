@@ -7,6 +7,7 @@
 #include "features/lending/loan_item.h"
 #include "features/publishing/publication.h"
 
+#include "core/i18n/msg/lending.h"
 #include "hub/web/lending/parts.h"
 
 enum { NUMBERS_SHOWN = 60, DAYS_OFFERED = 14, NAME_MOST = 20 };

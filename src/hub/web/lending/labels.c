@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/lending.h"
 #include "features/lending/label.h"
 #include "hub/web/frame.h"
 #include "hub/web/lending/parts.h"

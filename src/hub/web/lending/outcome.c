@@ -1,6 +1,7 @@
 /* The line that says how the last form went. It is read from the op, so it stays true when the
  * page is opened again. */
 #include "base/str.h"
+#include "core/i18n/msg/lending.h"
 #include "features/lending/desk_loan.h"
 #include "features/lending/shelf_text.h"
 #include "hub/web/lending/parts.h"

@@ -2,6 +2,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/lending.h"
 #include "core/pages/ledger.h"
 #include "features/lending/receipts.h"
 #include "features/lending/shelf.h"

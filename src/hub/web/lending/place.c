@@ -4,6 +4,8 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/lending.h"
 #include "core/pages/ledger.h"
 #include "core/store/body.h"
 #include "features/lending/label.h"

@@ -1,5 +1,6 @@
 /* The stock levels, and the page on which staff count. */
 #include "base/str.h"
+#include "core/i18n/msg/lending.h"
 #include "features/publishing/publication.h"
 #include "hub/web/frame.h"
 #include "hub/web/lending/parts.h"

@@ -1,5 +1,6 @@
 /* Handing a supply out at the PC: its card below the scan field, its op, and how that went. */
 #include "base/str.h"
+#include "core/i18n/msg/lending.h"
 #include "core/staff/envelope.h"
 #include "core/store/body.h"
 #include "core/store/records/query.h"

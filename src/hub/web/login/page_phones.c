@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/kiosk.h"
 #include "core/staff/member.h"
 #include "hub/form/form.h"
 #include "hub/web/frame.h"

@@ -1,6 +1,9 @@
 /* The pages that ask for a PIN: with a badge, on a linked phone, and after scanning a code. */
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/kiosk.h"
 #include "core/staff/member.h"
 #include "hub/web/frame.h"
 #include "hub/web/login/login.h"

@@ -1,6 +1,7 @@
 #include "hub/web/moderation/links.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/staff/member.h"
 #include "features/moderation/concern_words.h"
 #include "features/moderation/strike.h"

@@ -4,6 +4,10 @@
 
 #include "base/str.h"
 #include "core/content/diff/edit.h"
+#include "core/i18n/msg/events.h"
+#include "core/i18n/msg/lending.h"
+#include "core/i18n/msg/setup.h"
+#include "core/i18n/msg/timetable.h"
 #include "features/publishing/publication.h"
 #include "hub/web/shell/poster_button.h"
 

@@ -5,6 +5,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/i18n/msg/tables.h"
 #include "hub/form/form.h"
 
 /* A draft keeps the fields that begin with "f.". */

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/tables.h"
 #include "hub/html/moment_field.h"
 #include "hub/web/outline/ledger_answers.h"
 #include "hub/web/outline/outline_drawing.h"

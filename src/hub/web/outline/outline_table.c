@@ -1,5 +1,6 @@
 /* A list as a table, with its filters above and its ticks and pages below. */
 #include "base/str.h"
+#include "core/i18n/msg/tables.h"
 #include "hub/web/outline/outline_drawing.h"
 
 enum { METER_WIDTH = 100 };

@@ -6,6 +6,11 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/studio.h"
 #include "core/staff/member.h"
 #include "features/publishing/publication.h"
 #include "hub/web/forms/changed.h"

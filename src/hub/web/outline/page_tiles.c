@@ -6,6 +6,8 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/large_type.h"
+#include "core/i18n/msg/riders.h"
+#include "core/i18n/msg/studio.h"
 #include "core/pages/labels.h"
 #include "features/studio/draft_content.h"
 #include "hub/preview/card.h"

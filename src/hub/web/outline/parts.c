@@ -5,6 +5,9 @@
 
 #include "base/base64.h"
 #include "base/str.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/studio.h"
 #include "core/pages/labels.h"
 #include "core/pages/page.h"
 #include "core/pages/ringing.h"

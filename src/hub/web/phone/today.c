@@ -2,6 +2,11 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/register.h"
+#include "core/i18n/msg/requests.h"
+#include "core/i18n/msg/staff.h"
 #include "core/i18n/titled_name.h"
 #include "core/staff/member.h"
 #include "features/care/content.h"

@@ -2,6 +2,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/requests.h"
 #include "core/staff/member.h"
 #include "features/requests/photos.h"
 #include "hub/web/frame.h"

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/intake.h"
 #include "core/staff/envelope.h"
 #include "core/store/ops/submit.h"
 #include "features/requests/notes.h"

@@ -2,6 +2,8 @@
 
 #include "base/str.h"
 #include "core/content/diff/copy.h"
+#include "core/i18n/msg/content_keys.h"
+#include "core/i18n/msg/editor.h"
 #include "features/publishing/uploads.h"
 #include "features/studio/objects.h"
 #include "hub/form/form.h"

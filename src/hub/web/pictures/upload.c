@@ -5,6 +5,9 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/look.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/studio.h"
 #include "core/store/ops/parts.h"
 #include "features/publishing/publication.h"
 #include "features/publishing/uploads.h"

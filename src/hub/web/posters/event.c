@@ -1,6 +1,9 @@
 /* An event's poster, with the message for the residents' chat group beside it. */
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/events.h"
+#include "core/i18n/msg/phone.h"
 #include "hub/web/frame.h"
 #include "hub/web/posters/paper.h"
 #include "hub/web/posters/posters.h"

@@ -1,6 +1,8 @@
 #include "hub/web/posters/paper.h"
 
 #include "core/content/catalogue/look.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/phone.h"
 #include "hub/web/frame.h"
 #include "hub/web/pictures/pictures.h"
 #include "hub/web/residents/parts.h"

@@ -5,6 +5,9 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/events.h"
+#include "core/i18n/msg/timetable.h"
 #include "hub/web/frame.h"
 #include "hub/web/posters/paper.h"
 #include "hub/web/posters/posters.h"

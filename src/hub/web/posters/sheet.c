@@ -1,5 +1,7 @@
 #include <string.h>
 
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/phone.h"
 #include "hub/web/frame.h"
 #include "hub/web/posters/posters.h"
 #include "service/public/report_code.h"

@@ -5,6 +5,9 @@
 
 #include "base/str.h"
 #include "core/content/load/key_forms.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/errands.h"
+#include "core/i18n/msg/setup.h"
 #include "hub/web/programmes/page.h"
 #include "service/updates/shipped.h"
 

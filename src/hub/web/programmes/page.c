@@ -5,6 +5,8 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/content/diff/words.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/setup.h"
 #include "features/publishing/overlap.h"
 #include "features/studio/drafts.h"
 #include "hub/form/form.h"

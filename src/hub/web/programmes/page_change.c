@@ -1,6 +1,8 @@
 /* The page of a running programme: its facts, and the way to the form of each of its objects. */
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/diff/words.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/setup.h"
 #include "hub/web/editor/values.h"
 #include "hub/web/forms/changed.h"
 #include "hub/web/programmes/page.h"

@@ -4,6 +4,9 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/promise_words.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/setup.h"
+#include "core/i18n/msg/studio.h"
 #include "features/booking/guest.h"
 #include "features/publishing/publication.h"
 #include "hub/web/page_studio.h"

@@ -1,5 +1,8 @@
 /* Asks a running station the wizard's question about estates and streets. */
 #include "base/str.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/setup.h"
 #include "hub/form/form.h"
 #include "hub/web/editor/editor.h"
 #include "hub/web/programmes/page.h"

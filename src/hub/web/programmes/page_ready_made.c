@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "core/content/diff/shared.h"
+#include "core/i18n/msg/setup.h"
 #include "hub/web/programmes/page.h"
 
 struct subject {

@@ -2,6 +2,7 @@
  * stopped one. It asks staff for the station's own details, and then shows everything that the
  * programme will promise to residents, for staff to confirm. */
 #include "core/content/diff/shared.h"
+#include "core/i18n/msg/setup.h"
 #include "hub/web/programmes/page.h"
 #include "hub/web/setup/promises.h"
 #include "hub/web/setup/question_fields.h"

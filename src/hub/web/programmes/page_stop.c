@@ -1,6 +1,8 @@
 /* The page that asks whether to stop a programme. It says what becomes of the bookings, requests
  * and loans that are open, and what leaves the screens. */
 #include "core/content/diff/words.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/setup.h"
 #include "features/publishing/live_guard.h"
 #include "hub/web/programmes/page.h"
 #include "service/setup/stopping/paused.h"

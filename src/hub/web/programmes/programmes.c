@@ -2,6 +2,7 @@
 #include "hub/web/programmes/programmes.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/counter.h"
 #include "hub/web/programmes/page.h"
 
 enum { NOT_FOUND = 404 };

@@ -4,6 +4,8 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/additions.h"
+#include "core/i18n/msg/search.h"
 #include "features/requests/additions.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/requests/amend_link.h"

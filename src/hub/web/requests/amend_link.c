@@ -1,5 +1,6 @@
 #include "hub/web/requests/amend_link.h"
 
+#include "core/i18n/msg/jobs.h"
 #include "features/contacts/amendment.h"
 #include "features/contacts/contact.h"
 

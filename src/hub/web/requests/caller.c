@@ -5,6 +5,9 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/staff.h"
+#include "core/i18n/msg/tickets.h"
 #include "core/staff/envelope.h"
 #include "core/staff/stead.h"
 #include "hub/html/rating.h"

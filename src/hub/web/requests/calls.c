@@ -1,5 +1,8 @@
 /* The cards about ringing the resident afterwards, and about the messages that went out. */
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/requests.h"
 #include "features/escalation/reach_update.h"
 #include "features/notifications/advice.h"
 #include "features/requests/notes.h"

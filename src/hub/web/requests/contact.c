@@ -5,6 +5,16 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/additions.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/news.h"
+#include "core/i18n/msg/requests.h"
+#include "core/i18n/msg/search.h"
+#include "core/i18n/msg/staff.h"
+#include "core/i18n/msg/tables.h"
 #include "core/i18n/titled_name.h"
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/records/heard.h"
@@ -16,6 +26,7 @@
 #include "hub/web/requests/additions.h"
 #include "hub/web/requests/amend_link.h"
 #include "hub/web/requests/parts.h"
+#include "hub/web/shell/ready_reasons.h"
 #include "service/search/crisis_form.h"
 
 static bool wants_text(const json_t *person)

@@ -13,6 +13,10 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/requests.h"
 #include "core/i18n/phrase.h"
 #include "core/i18n/ready.h"
 #include "features/jobs/job_sql.h"

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/jobs.h"
 #include "core/i18n/passed_words.h"
 #include "core/store/envelopes/typed.h"
 #include "features/duplicates/merged.h"

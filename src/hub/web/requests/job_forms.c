@@ -5,6 +5,9 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/requests.h"
 #include "features/jobs/route.h"
 #include "features/matching/need.h"
 #include "features/requests/photos.h"

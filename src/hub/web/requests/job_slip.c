@@ -1,6 +1,7 @@
 #include "hub/web/requests/job_slip.h"
 
 #include "core/domain/number.h"
+#include "core/i18n/msg/jobs.h"
 #include "core/staff/member.h"
 #include "core/store/envelopes/typed.h"
 #include "features/escalation/job_standing.h"

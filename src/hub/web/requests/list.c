@@ -3,6 +3,11 @@
 
 #include "base/str.h"
 #include "core/domain/calendar.h"
+#include "core/i18n/msg/administration.h"
+#include "core/i18n/msg/content_keys.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/requests.h"
+#include "core/i18n/msg/tables.h"
 #include "core/staff/member.h"
 #include "hub/html/moment_field.h"
 #include "hub/web/frame.h"

@@ -1,5 +1,12 @@
 /* The short page of a move that needs words or a time. */
 #include "base/str.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/phone.h"
+#include "core/i18n/msg/requests.h"
+#include "core/i18n/msg/visits.h"
 #include "core/i18n/phrase.h"
 #include "core/i18n/ready.h"
 #include "core/staff/member.h"

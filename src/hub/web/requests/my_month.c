@@ -5,6 +5,8 @@
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/requests.h"
 #include "core/staff/member.h"
 #include "hub/web/frame.h"
 #include "hub/web/ledger/ledger_private.h"

@@ -1,6 +1,7 @@
 /* The card that says which outside readers may get a request's personal part, and with which staff
  * note a resident's answer. */
 #include "base/str.h"
+#include "core/i18n/msg/privacy.h"
 #include "core/staff/member.h"
 #include "features/consent/agreement.h"
 #include "hub/web/requests/parts.h"

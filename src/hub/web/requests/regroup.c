@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/requests.h"
 #include "core/staff/member.h"
 #include "core/staff/unconfirmed.h"
 #include "features/duplicates/merged.h"

@@ -2,6 +2,13 @@
 
 #include "core/domain/agreed_visit.h"
 #include "core/domain/calendar.h"
+#include "core/i18n/msg/additions.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/requests.h"
+#include "core/i18n/msg/search.h"
+#include "core/i18n/msg/staff.h"
 #include "hub/web/counter_private.h"
 #include "service/search/crisis_form.h"
 

@@ -1,6 +1,7 @@
 #include "hub/web/requests/sheet.h"
 
 #include "core/domain/calendar.h"
+#include "core/i18n/msg/requests.h"
 #include "core/i18n/text.h"
 
 static void add_row(struct arena *arena, struct paper_table *table, const char *const *texts,

@@ -1,6 +1,10 @@
 /* Renders a request's history for staff, newest step first, below the form for a note or a
  * reply. */
 #include "base/str.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/requests.h"
+#include "core/i18n/msg/tickets.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/photos/photos.h"
 #include "hub/web/requests/parts.h"

@@ -4,6 +4,8 @@
 
 #include "base/str.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/requests.h"
 #include "features/requests/answers.h"
 #include "features/requests/notes.h"
 #include "hub/web/front_desk/matter.h"

@@ -1,5 +1,11 @@
 /* One resident: who they are and who lives with them. history.c has the other half of the page. */
 #include "base/str.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/households.h"
+#include "core/i18n/msg/privacy.h"
+#include "core/i18n/msg/register.h"
 #include "core/staff/administration.h"
 #include "core/store/envelopes/erasure.h"
 #include "features/residents/details.h"

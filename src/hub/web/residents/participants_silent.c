@@ -1,5 +1,6 @@
 /* A kiosk without a network confirms places by itself, so the hub's list may lack its bookings. */
 #include "core/fleet/trouble.h"
+#include "core/i18n/msg/timetable.h"
 #include "hub/web/residents/parts.h"
 #include "hub/web/residents/residents.h"
 

@@ -1,6 +1,10 @@
 /* Lays the rooms out against the hours, one table for each day. */
 #include "base/url.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/events.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/timetable.h"
 #include "hub/html/moment_field.h"
 #include "hub/web/frame.h"
 #include "hub/web/residents/parts.h"

@@ -3,6 +3,7 @@
 #include "base/crash.h"
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/i18n/msg/administration.h"
 #include "hub/form/form.h"
 #include "hub/web/alerts.h"
 #include "hub/web/frame.h"

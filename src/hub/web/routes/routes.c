@@ -7,6 +7,9 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/backups.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/counter.h"
 #include "core/staff/unconfirmed.h"
 #include "features/residents/pages.h"
 #include "hub/form/form.h"

@@ -2,6 +2,10 @@
 
 #include "base/str.h"
 #include "core/content/load/phrases.h"
+#include "core/i18n/msg/administration.h"
+#include "core/i18n/msg/devices.h"
+#include "core/i18n/msg/setup.h"
+#include "core/i18n/msg/studio.h"
 #include "features/publishing/publication.h"
 #include "hub/web/navigation.h"
 #include "hub/web/page_studio.h"

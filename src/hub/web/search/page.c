@@ -7,6 +7,8 @@
 #include "base/utf8.h"
 #include "core/content/load/phrases.h"
 #include "core/crypto/ticket.h"
+#include "core/i18n/msg/setup.h"
+#include "core/i18n/msg/tables.h"
 #include "core/staff/member.h"
 #include "features/help_calls/caller.h"
 #include "features/residents/import/grammar.h"

@@ -1,5 +1,6 @@
 #include "hub/web/setup/nearby_fields.h"
 
+#include "core/i18n/msg/setup.h"
 #include "hub/form/form.h"
 
 static const struct {

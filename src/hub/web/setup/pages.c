@@ -1,5 +1,6 @@
 /* The pages of the wizard. */
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/msg/setup.h"
 #include "core/i18n/opening_words.h"
 #include "hub/web/frame.h"
 #include "hub/web/health/findings.h"

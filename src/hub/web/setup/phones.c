@@ -1,4 +1,6 @@
 /* Tells a manager whether residents can send requests from their phones, and offers that. */
+#include "core/i18n/msg/phone.h"
+#include "core/i18n/msg/setup.h"
 #include "core/staff/administration.h"
 #include "features/posters/poster.h"
 #include "hub/web/frame.h"

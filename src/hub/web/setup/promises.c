@@ -6,6 +6,7 @@
 #include "core/content/catalogue/week_json.h"
 #include "core/content/diff/describe.h"
 #include "core/content/load/key_forms.h"
+#include "core/i18n/msg/setup.h"
 #include "features/studio/new_promises.h"
 
 /* The list of added content shows objects of these kinds first, in this order, and then all other

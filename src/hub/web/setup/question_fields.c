@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/promise_words.h"
+#include "core/i18n/msg/setup.h"
 #include "hub/form/form.h"
 #include "hub/html/moment_field.h"
 #include "hub/web/counter_private.h"

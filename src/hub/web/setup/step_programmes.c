@@ -7,6 +7,8 @@
 #include "core/content/diff/copy.h"
 #include "core/content/diff/shared.h"
 #include "core/content/facts/stated.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/setup.h"
 #include "hub/form/form.h"
 #include "hub/preview/card.h"
 #include "hub/web/setup/promises.h"

@@ -1,6 +1,8 @@
 /* The wizard's first step: the kind of station, its name, place and phones, and the places nearby.
  */
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/setup.h"
 #include "hub/web/setup/nearby_fields.h"
 #include "hub/web/setup/rows.h"
 

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/msg/setup.h"
 #include "hub/form/form.h"
 #include "hub/web/setup/nearby_fields.h"
 #include "service/updates/shipped.h"

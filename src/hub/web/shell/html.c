@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/tables.h"
 #include "core/pages/page.h"
 #include "core/staff/station_choice.h"
 #include "features/contacts/contact.h"

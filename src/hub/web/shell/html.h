@@ -23,17 +23,6 @@ struct session;
  */
 enum { COUNTER_STUDIO_FORM_MAX = 256 * 1024 };
 
-/* Ready sentences for a session that is called off, and the size of one's own. */
-enum { OFF_WHYS = MSG_STAFF_OFF_WHY_5 - MSG_STAFF_OFF_WHY_1 + 1, OFF_OWN_SIZE = 301 };
-
-/* Ready reasons for opening what is not one's own, from 1; the last one is for who rings up to ask
- * how it went. */
-enum { OPEN_WHY_TO_RING = MSG_STAFF_WHY_3 - MSG_STAFF_WHY_1 + 2 };
-static inline enum msg open_why(int why)
-{
-    return why == OPEN_WHY_TO_RING ? MSG_STAFF_WHY_TO_RING : (enum msg)(MSG_STAFF_WHY_1 + why - 1);
-}
-
 /* The address of a ledger's path. */
 const char *ledger_link(struct arena *arena, const char *path);
 /* A link to the page on which the ticket's phone number is corrected. */

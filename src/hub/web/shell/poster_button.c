@@ -1,6 +1,7 @@
 #include "hub/web/shell/poster_button.h"
 
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/msg/phone.h"
 
 struct markup poster_markup_button(struct html *html, const char *station, const char *event,
                                    const char *classes)

@@ -12,6 +12,8 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/editable.h"
 #include "core/content/load/key_forms.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/studio.h"
 #include "features/publishing/publication.h"
 #include "features/studio/drafts.h"
 #include "hub/form/form.h"

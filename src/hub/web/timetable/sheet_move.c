@@ -1,6 +1,7 @@
 /* The form that gives a session another time or place. */
 #include "base/str.h"
 #include "core/content/catalogue/during.h"
+#include "core/i18n/msg/timetable.h"
 #include "features/publishing/publication.h"
 #include "hub/html/moment_field.h"
 #include "hub/web/timetable/parts.h"

@@ -2,6 +2,10 @@
  * ring, and a notice for the door. */
 #include "base/str.h"
 #include "core/domain/phone.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/staff.h"
+#include "core/i18n/msg/timetable.h"
 #include "core/store/records/retired.h"
 #include "features/booking/change.h"
 #include "features/booking/session_off.h"
@@ -10,6 +14,7 @@
 #include "hub/web/frame.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/residents/parts.h"
+#include "hub/web/shell/ready_reasons.h"
 #include "hub/web/timetable/parts.h"
 #include "hub/web/timetable/timetable.h"
 #include "service/staff_api/untold.h"

@@ -1,4 +1,6 @@
 /* Riders' check-ins on 今天: today, the last seven days, and the month beside the one before. */
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/riders.h"
 #include "features/stats/check_ins/tally.h"
 #include "hub/web/today/today.h"
 

@@ -1,6 +1,7 @@
 /* The requests on 今天: those that are urgent, untaken, due soon or late, and then the member's
  * own. Visits that are on hold come first, and none of her own visits is left out. */
 #include "base/str.h"
+#include "core/i18n/msg/counter.h"
 #include "hub/web/requests/rows.h"
 #include "hub/web/today/today.h"
 #include "service/staff_api/requests/coming_visits.h"

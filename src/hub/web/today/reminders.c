@@ -2,6 +2,8 @@
 #include <jansson.h>
 
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/lending.h"
 #include "core/store/body.h"
 #include "features/lending/shelf.h"
 #include "features/lending/shelf_text.h"

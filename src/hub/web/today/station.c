@@ -1,4 +1,11 @@
 /* What 今天 says about the station: who is on duty, what takes place, and how the kiosks are. */
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/devices.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/hall.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/studio.h"
 #include "hub/web/station.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"

@@ -1,4 +1,7 @@
 /* 站里的东西 on 今天: whether the amenities work, and what is in stock. */
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/lending.h"
+#include "core/i18n/msg/riders.h"
 #include "features/lending/content.h"
 #include "features/lending/thing.h"
 #include "features/riders/amenity.h"

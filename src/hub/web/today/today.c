@@ -3,6 +3,8 @@
 #include <jansson.h>
 
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/requests.h"
 #include "features/escalation/reach.h"
 #include "features/notifications/channel.h"
 #include "features/notifications/pages.h"

@@ -2,6 +2,7 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
+#include "core/i18n/msg/setup.h"
 #include "core/store/body.h"
 #include "core/store/revision.h"
 #include "features/publishing/publication.h"

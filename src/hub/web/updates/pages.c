@@ -2,6 +2,8 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/setup.h"
 #include "features/publishing/publication.h"
 #include "features/studio/object_batch.h"
 #include "hub/form/form.h"

@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/content/diff/describe.h"
+#include "core/i18n/msg/setup.h"
 #include "hub/form/form.h"
 #include "hub/web/setup/question_fields.h"
 

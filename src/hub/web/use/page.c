@@ -4,6 +4,9 @@
 #include <string.h>
 
 #include "core/fleet/name.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/search.h"
+#include "core/i18n/msg/use.h"
 #include "features/missed_words/tally.h"
 #include "features/publishing/publication.h"
 #include "features/stats/key_figures/key_figures.h"

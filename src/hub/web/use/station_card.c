@@ -1,5 +1,6 @@
 /* Draws one station's card on the page about kiosk use: visits by day, the shares of kiosk, phone
  * and desk, the most opened items, and the forms that visitors abandoned. */
+#include "core/i18n/msg/use.h"
 #include "hub/web/frame.h"
 #include "hub/web/use/use.h"
 

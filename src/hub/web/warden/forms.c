@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/care.h"
 #include "core/staff/envelope.h"
 #include "core/staff/stead.h"
 #include "features/requests/jot.h"

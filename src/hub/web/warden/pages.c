@@ -1,6 +1,12 @@
 /* 我的楼 and 报个情况. */
 #include "base/str.h"
 #include "core/content/catalogue/presence.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/staff.h"
 #include "features/emergency/response.h"
 #include "hub/web/warden/warden.h"
 

@@ -7,6 +7,11 @@
 #include "core/content/catalogue/on_offer.h"
 #include "core/content/catalogue/station_periods.h"
 #include "core/domain/calendar.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/phone.h"
+#include "core/i18n/msg/timetable.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/riders/riders.h"
 

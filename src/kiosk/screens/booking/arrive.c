@@ -4,6 +4,7 @@
 #include "core/content/catalogue/own_time.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_status.h"
+#include "core/i18n/msg/bookings.h"
 #include "kiosk/layout/who_came.h"
 #include "kiosk/screens/booking/sessions.h"
 

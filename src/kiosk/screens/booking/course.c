@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
+#include "core/i18n/msg/bookings.h"
 #include "kiosk/layout/booked.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/forms/flow.h"

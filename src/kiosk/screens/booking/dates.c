@@ -2,6 +2,8 @@
  * are left. */
 #include "base/str.h"
 #include "core/i18n/booking_words.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/tickets.h"
 #include "kiosk/screens/booking/sessions.h"
 
 static bool is_open(const struct app *app, const struct slip_date *date)

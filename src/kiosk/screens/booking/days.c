@@ -1,6 +1,9 @@
 #include "kiosk/screens/booking/days.h"
 
 #include "core/domain/calendar.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/timetable.h"
 
 static int days_before(const struct app *app)
 {

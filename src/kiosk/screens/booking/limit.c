@@ -4,6 +4,7 @@
 #include "base/hash.h"
 #include "base/str.h"
 #include "base/wipe.h"
+#include "core/i18n/msg/bookings.h"
 #include "kiosk/app/card.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/screens/booking/no_slip.h"

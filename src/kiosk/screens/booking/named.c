@@ -4,6 +4,9 @@
  * page says how many there are. */
 #include "base/str.h"
 #include "core/domain/booking_status.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/kiosk.h"
 #include "features/contacts/rename.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/screens/booking/sessions.h"

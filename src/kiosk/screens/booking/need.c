@@ -2,6 +2,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/catalogue/services.h"
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/screens/booking/sessions.h"
 

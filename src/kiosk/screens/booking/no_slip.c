@@ -2,6 +2,10 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/hall.h"
+#include "core/i18n/msg/tickets.h"
 #include "features/help_calls/rules.h"
 #include "kiosk/layout/writing.h"
 #include "kiosk/layout/written.h"

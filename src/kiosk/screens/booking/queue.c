@@ -3,6 +3,10 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/devices.h"
+#include "core/i18n/msg/hall.h"
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/app/slip_state.h"
 #include "kiosk/app/speak.h"
 #include "kiosk/app/visit.h"

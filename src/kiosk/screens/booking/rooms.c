@@ -4,6 +4,8 @@
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/calendar.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/timetable.h"
 
 /* Shared rooms, and the slots of one room by day. */
 

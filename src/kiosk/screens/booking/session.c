@@ -4,6 +4,10 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/rhythm_words.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/tickets.h"
+#include "core/i18n/msg/timetable.h"
 #include "kiosk/screens/booking/no_slip.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/riders/riders.h"

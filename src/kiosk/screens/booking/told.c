@@ -1,5 +1,7 @@
 /* What is told beside an activity: what came of its last dates, and the ways to its broadcast and
  * to the page of its occasion. */
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/neighbours.h"
 #include "kiosk/screens/booking/sessions.h"
 
 void lately_load(struct app *app, enum recap_of of, const char *id)

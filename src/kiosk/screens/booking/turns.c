@@ -3,6 +3,7 @@
 #include "kiosk/screens/booking/sessions.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/bookings.h"
 
 enum { KEY_PX = 220, KEY_LARGE_PX = 280 };
 

@@ -1,3 +1,4 @@
+#include "core/i18n/msg/search.h"
 #include "kiosk/screens/browse/ask.h"
 #include "core/content/catalogue/field_range.h"
 

@@ -1,6 +1,9 @@
 #include "kiosk/screens/browse/crisis_panel.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/search.h"
 #include "kiosk/layout/written.h"
 
 /* Type sizes and spaces in pixels of a panel 1080 wide. Large type begins with the first row, or

@@ -2,6 +2,7 @@
  * topics, or the errands of one topic. The location's `ref` is the id of the chosen topic, and its
  * `arg` is the index of the first row shown. */
 #include "core/content/catalogue/errands.h"
+#include "core/i18n/msg/errands.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/menu.h"
 

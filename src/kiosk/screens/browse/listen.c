@@ -1,5 +1,8 @@
 /* 说一说: shows that the kiosk listens, and then the best results or what went wrong. */
 #include "core/content/catalogue/disguise.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/listening.h"
+#include "core/i18n/msg/search.h"
 #include "kiosk/app/speak.h"
 #include "kiosk/layout/spoken.h"
 #include "kiosk/screens/browse/crisis_panel.h"

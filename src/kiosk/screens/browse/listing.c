@@ -4,6 +4,8 @@
 #include "core/content/catalogue/groups.h"
 #include "core/content/catalogue/namesakes.h"
 #include "core/content/catalogue/services.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/riders.h"
 #include "kiosk/layout/menu.h"
 #include "kiosk/layout/promise_text.h"
 #include "kiosk/screens/riders/riders.h"

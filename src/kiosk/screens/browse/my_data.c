@@ -1,4 +1,6 @@
 /* Tells a visitor how to get a copy of their data, or to have it erased. It needs no content. */
+#include "core/i18n/msg/hall.h"
+#include "core/i18n/msg/privacy.h"
 #include "kiosk/layout/chrome.h"
 
 static void body(const struct canvas *canvas, struct column *column)

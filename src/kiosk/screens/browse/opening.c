@@ -2,6 +2,10 @@
  * on public holidays. */
 #include "base/str.h"
 #include "core/content/catalogue/on_offer.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/kiosk.h"
 #include "core/i18n/opening_words.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/hours.h"

@@ -5,6 +5,9 @@
 #include "base/utf8.h"
 #include "core/content/catalogue/errands.h"
 #include "core/content/catalogue/notices.h"
+#include "core/i18n/msg/errands.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/layout/passage.h"
 #include "kiosk/screens/browse/handout.h"
 

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/search.h"
 
 /* Looking for something: the field, what was found while it is typed, and the keyboard. */
 

@@ -1,5 +1,8 @@
 #include "kiosk/screens/emergency/alarm.h"
 
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/intake.h"
 #include "features/emergency/alarm_names.h"
 #include "features/emergency/pages.h"
 #include "kiosk/app/alert.h"

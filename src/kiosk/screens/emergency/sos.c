@@ -5,6 +5,12 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/hall.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/requests.h"
+#include "core/i18n/msg/search.h"
 #include "features/emergency/alarm_trust.h"
 #include "kiosk/app/speak.h"
 #include "kiosk/layout/chrome.h"

@@ -1,5 +1,6 @@
 #include "kiosk/screens/emergency/sos_panel.h"
 
+#include "core/i18n/msg/alarms.h"
 #include "features/emergency/alarm_names.h"
 
 /* Type sizes in pixels of a panel 1080 wide. They do not grow with large type: the first row is

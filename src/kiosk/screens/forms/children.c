@@ -1,5 +1,7 @@
 /* The names of the children for whom places are booked, one on each page. They are encrypted with
  * the phone number, and staff read them on the list by which they sign children in and out. */
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/forms/flow.h"

@@ -1,4 +1,6 @@
 /* What a visitor agrees to, on a card. */
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/riders.h"
 #include "features/tickets/description.h"
 #include "kiosk/screens/forms/flow.h"
 

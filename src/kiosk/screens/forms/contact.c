@@ -7,6 +7,13 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/lending.h"
+#include "core/i18n/msg/riders.h"
+#include "core/i18n/msg/staff.h"
+#include "core/i18n/msg/tickets.h"
 #include "features/contacts/rename.h"
 #include "kiosk/app/card.h"
 

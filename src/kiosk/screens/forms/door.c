@@ -1,5 +1,6 @@
 /* The page on which a door's number is typed, because the station has not listed the floors. */
 #include "core/content/catalogue/building.h"
+#include "core/i18n/msg/forms.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/screens/forms/form.h"
 

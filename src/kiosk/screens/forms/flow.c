@@ -1,6 +1,8 @@
 #include "kiosk/screens/forms/flow.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/riders.h"
 #include "features/wall/content.h"
 #include "kiosk/app/card.h"
 #include "kiosk/layout/answers.h"

@@ -6,6 +6,8 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "base/wipe.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/kiosk.h"
 #include "core/staff/complaint.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/promise.h"

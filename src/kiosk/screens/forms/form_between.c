@@ -1,5 +1,9 @@
 /* The pages of a form that ask none of its questions: the consent, and whether to join what
  * somebody has reported already. */
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/requests.h"
+#include "core/i18n/msg/riders.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/screens/forms/flow.h"
 #include "kiosk/screens/forms/form.h"

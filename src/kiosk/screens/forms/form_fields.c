@@ -2,6 +2,9 @@
 
 #include <string.h>
 
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/intake.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/layout/answers.h"
 

@@ -1,3 +1,6 @@
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/listening.h"
+#include "core/i18n/msg/riders.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/form_help.h"

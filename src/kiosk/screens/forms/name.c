@@ -3,6 +3,9 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/kiosk.h"
 #include "core/i18n/titled_name.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/chrome.h"

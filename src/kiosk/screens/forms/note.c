@@ -1,4 +1,7 @@
 /* A spoken note: said, heard again and kept (kiosk/app/note.h). */
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/listening.h"
+#include "core/i18n/msg/riders.h"
 #include "kiosk/app/card.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/chrome.h"

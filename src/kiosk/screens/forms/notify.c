@@ -4,6 +4,8 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/forms/flow.h"

@@ -10,6 +10,8 @@
 #include "base/str.h"
 #include "base/wipe.h"
 #include "core/content/catalogue/building.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/tickets.h"
 
 /* A place by taps, from the large to the small: estate, building, unit, room; or road and landmark.
  * What is chosen so far stands above, with a way to choose again. Every list ends with the way to

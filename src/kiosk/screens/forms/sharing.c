@@ -1,5 +1,7 @@
 /* The separate question whether one outside reader may get the personal part of a request. The
  * location's ref is the reader's id. */
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/privacy.h"
 #include "kiosk/screens/forms/flow.h"
 
 static struct outside_readers list_readers(const struct app *app)

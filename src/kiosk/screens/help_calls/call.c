@@ -1,4 +1,8 @@
 /* 叫人帮我: what became of a call, and what may help meanwhile. */
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/devices.h"
+#include "core/i18n/msg/hall.h"
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/written.h"
 #include "kiosk/screens/emergency/sos.h"

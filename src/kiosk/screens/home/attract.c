@@ -1,6 +1,9 @@
 #include <string.h>
 
 #include "core/content/catalogue/look.h"
+#include "core/i18n/msg/alarms.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/tickets.h"
 #include "core/store/records/query.h"
 #include "features/requests/matter.h"
 #include "kiosk/app/look.h"

@@ -1,5 +1,7 @@
 #include "kiosk/screens/home/attract_ways.h"
 
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/layout/menu.h"
 #include "kiosk/screens/emergency/sos.h"
 #include "kiosk/screens/riders/riders.h"

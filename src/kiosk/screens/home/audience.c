@@ -1,5 +1,6 @@
 #include "kiosk/screens/home/audience.h"
 
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/app/visit.h"
 
 bool audience_can_be_chosen(const struct app *app)

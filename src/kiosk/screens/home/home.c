@@ -1,5 +1,6 @@
 #include "base/str.h"
 #include "core/content/catalogue/large_type.h"
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/app/visit.h"
 #include "kiosk/layout/chrome.h"

@@ -1,5 +1,7 @@
 #include "kiosk/screens/home/more.h"
 
+#include "core/i18n/msg/kiosk.h"
+
 /* Names the first n of the later tiles, and breaks lines only between names. */
 static struct text_block name_later(const struct canvas *canvas,
                                     const struct menu_item *const *later, size_t n, bool is_all,

@@ -3,6 +3,9 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/layout/sentences.h"
 #include "kiosk/screens/browse/handout.h"
 #include "kiosk/screens/browse/policy.h"

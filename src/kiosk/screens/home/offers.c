@@ -1,5 +1,8 @@
 #include "kiosk/screens/home/offers.h"
 
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/lending.h"
+#include "core/i18n/msg/listening.h"
 #include "kiosk/app/visit.h"
 #include "kiosk/layout/spoken.h"
 #include "kiosk/screens/home/repeats.h"

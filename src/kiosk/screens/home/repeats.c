@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/riders.h"
 #include "kiosk/app/screen.h"
 
 enum { SESSIONS_TRIED = 12 };

@@ -1,4 +1,10 @@
 /* What became of a hand-out, on the glass and on paper. Neither names anybody. */
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/hall.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/lending.h"
+#include "core/i18n/msg/riders.h"
 #include "features/lending/content.h"
 #include "features/lending/hand_out.h"
 #include "kiosk/app/slip_state.h"

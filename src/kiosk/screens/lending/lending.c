@@ -2,6 +2,7 @@
 #include "kiosk/screens/lending/lending.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/lending.h"
 #include "features/lending/content.h"
 #include "kiosk/layout/written.h"
 

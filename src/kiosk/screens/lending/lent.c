@@ -2,6 +2,9 @@
 #include "kiosk/screens/lending/lending.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/lending.h"
 #include "features/lending/content.h"
 
 struct outcome {

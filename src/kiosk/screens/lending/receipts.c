@@ -1,6 +1,8 @@
 /* For staff: 签领表, a sheet at a time, to read and to print (features/lending/receipts.h). ref:
  * SUPPLY[/SHEET]. */
 #include "base/str.h"
+#include "core/i18n/msg/lending.h"
+#include "core/i18n/msg/staff.h"
 #include "features/lending/content.h"
 #include "kiosk/screens/lending/lending.h"
 #include "kiosk/screens/staff/work.h"

@@ -2,6 +2,8 @@
 #include <stdio.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/lending.h"
+#include "core/i18n/msg/staff.h"
 #include "features/lending/overdue.h"
 #include "features/lending/shelf_text.h"
 #include "kiosk/screens/lending/lending.h"

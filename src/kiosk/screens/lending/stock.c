@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/lending.h"
 #include "features/lending/content.h"
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/lending/lending.h"

@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
+#include "core/i18n/msg/lending.h"
 #include "features/lending/content.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/scan.h"

@@ -4,6 +4,9 @@
 #include "kiosk/screens/lending/lending.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/lending.h"
+#include "core/i18n/msg/visits.h"
 #include "features/contacts/contact.h"
 #include "features/lending/content.h"
 #include "features/lending/due.h"

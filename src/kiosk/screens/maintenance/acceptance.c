@@ -1,5 +1,6 @@
 #include "kiosk/screens/maintenance/acceptance.h"
 
+#include "core/i18n/msg/devices.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/screens/maintenance/input_rows.h"
 #include "kiosk/screens/maintenance/machine.h"

@@ -1,5 +1,7 @@
 #include "kiosk/screens/maintenance/entrance.h"
 
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/devices.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/written.h"
 #include "kiosk/screens/emergency/sos.h"

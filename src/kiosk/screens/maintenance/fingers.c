@@ -1,4 +1,5 @@
 /* The field on which fingers leave marks: where none appears the panel is dead. */
+#include "core/i18n/msg/devices.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/screens/maintenance/trial.h"
 

@@ -1,5 +1,7 @@
 #include "kiosk/screens/maintenance/input_rows.h"
 
+#include "core/i18n/msg/devices.h"
+
 static const char *describe_level(const struct canvas *canvas, const struct sound_input *input,
                                   bool may_be_default)
 {

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/fleet/trouble.h"
+#include "core/i18n/msg/devices.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/more.h"
 #include "kiosk/screens/maintenance/acceptance.h"

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
+#include "core/i18n/msg/devices.h"
 #include "kiosk/app/wifi_code.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/writing.h"

@@ -1,5 +1,6 @@
 /* Taking the terminal out of use: what visitors are to read, ready or written here. */
 #include "base/str.h"
+#include "core/i18n/msg/devices.h"
 #include "kiosk/app/missing.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/writing.h"

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/devices.h"
 #include "core/i18n/text.h"
 #include "core/store/ops/replica.h"
 #include "kiosk/app/screen.h"

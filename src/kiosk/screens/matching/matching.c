@@ -1,6 +1,8 @@
 /* What partners and neighbours offer, by kind of help, and the jobs nearby
  * (features/matching/offer.h). */
 #include "base/str.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/neighbours.h"
 #include "features/matching/content.h"
 #include "features/matching/offer.h"
 #include "kiosk/layout/chrome.h"

@@ -9,6 +9,9 @@
 #include "core/domain/number.h"
 #include "core/domain/request.h"
 #include "core/fleet/name.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/tickets.h"
 #include "kiosk/layout/canvas.h"
 #include "kiosk/screens/screens.h"
 

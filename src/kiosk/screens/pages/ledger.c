@@ -7,6 +7,11 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "core/i18n/msg/figures.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/staff.h"
+#include "core/i18n/msg/tables.h"
 #include "core/pages/labels.h"
 #include "features/stats/map/picture.h"
 #include "kiosk/app/card.h"

@@ -1,6 +1,8 @@
 /* A page's parts as the house's widgets. */
 #include <string.h>
 
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/studio.h"
 #include "kiosk/screens/pages/arrange.h"
 
 enum { WEEK_DAYS = 7, ICON_LEAST_PX = 150 };

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/studio.h"
 #include "kiosk/screens/pages/arrange.h"
 
 struct studio_page arrange_page(const struct canvas *canvas)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/editor.h"
 #include "kiosk/screens/pages/arrange.h"
 
 void trial_put_home(const struct canvas *canvas, const struct studio_page *page,

@@ -3,6 +3,9 @@
 #include <string.h>
 
 #include "base/utf8.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/studio.h"
 #include "kiosk/layout/menu.h"
 #include "kiosk/layout/writing.h"
 #include "kiosk/screens/pages/arrange.h"

@@ -2,6 +2,9 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/lending.h"
+#include "core/i18n/msg/riders.h"
 #include "features/riders/essentials.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/app/visit.h"

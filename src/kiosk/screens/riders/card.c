@@ -4,6 +4,10 @@
 
 #include "base/str.h"
 #include "base/wipe.h"
+#include "core/i18n/msg/devices.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/phone.h"
+#include "core/i18n/msg/riders.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/app/slip_state.h"

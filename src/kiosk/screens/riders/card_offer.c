@@ -1,6 +1,7 @@
 /* The offer to save what was just typed on a new card, or on the one in use. The
  * location's arg is CARD_DOOR once the visitor has said whether the door is her own. */
 #include "base/wipe.h"
+#include "core/i18n/msg/riders.h"
 #include "kiosk/app/card.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/chrome.h"

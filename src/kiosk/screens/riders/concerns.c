@@ -1,6 +1,7 @@
 /* What became of the last concerns, and how often the limits were kept (features/riders/concern.h).
  */
 #include "core/domain/request.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/i18n/passed_words.h"
 #include "kiosk/screens/riders/riders.h"
 

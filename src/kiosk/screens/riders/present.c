@@ -4,6 +4,11 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/devices.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/riders.h"
 #include "features/riders/content.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/scan.h"

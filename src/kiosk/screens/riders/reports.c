@@ -3,6 +3,11 @@
 #include "kiosk/screens/riders/riders.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/riders.h"
+#include "core/i18n/msg/staff.h"
+#include "core/i18n/msg/tickets.h"
+#include "core/i18n/msg/visits.h"
 #include "features/riders/amenity.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/own_lookup.h"

@@ -3,6 +3,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/riders.h"
 #include "kiosk/layout/answers.h"
 #include "kiosk/layout/promise_text.h"
 #include "kiosk/screens/riders/riders.h"

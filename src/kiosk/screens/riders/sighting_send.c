@@ -1,5 +1,10 @@
 /* 随手报, the last page: it is sent, or joins what somebody has reported near there. */
 #include "base/str.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/requests.h"
+#include "core/i18n/msg/riders.h"
 #include "core/i18n/passed_words.h"
 #include "kiosk/app/card.h"
 #include "kiosk/app/scan.h"

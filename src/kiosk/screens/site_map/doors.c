@@ -1,3 +1,4 @@
+#include "core/i18n/msg/forms.h"
 #include "kiosk/screens/site_map/plan.h"
 
 /* How long until it opens. */

@@ -1,6 +1,7 @@
 #include "kiosk/screens/site_map/plan.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/forms.h"
 #include "kiosk/screens/site_map/labels.h"
 
 /* Of a panel 1080 wide. */

@@ -1,5 +1,7 @@
 #include "kiosk/screens/site_map/portrait.h"
 
+#include "core/i18n/msg/figures.h"
+
 /* Of a panel 1080 wide. */
 enum { PAD_PX = 24, LINE_GAP_PX = 18, BAR_GAP_PX = 6, BAR_PX = 18 };
 

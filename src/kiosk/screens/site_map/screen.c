@@ -3,6 +3,8 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/riders.h"
 #include "features/riders/content.h"
 #include "kiosk/app/scan.h"
 

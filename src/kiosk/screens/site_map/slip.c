@@ -1,3 +1,5 @@
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/tickets.h"
 #include "kiosk/screens/site_map/plan.h"
 
 #include <string.h>

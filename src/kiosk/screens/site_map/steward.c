@@ -2,6 +2,9 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/grid_worker.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/hall.h"
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/layout/promise_text.h"
 #include "kiosk/screens/site_map/portrait.h"
 #include "lib/printer/slip.h"

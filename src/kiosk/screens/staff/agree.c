@@ -4,6 +4,8 @@
 
 #include "core/domain/agreed_visit.h"
 #include "core/i18n/door.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/staff.h"
 #include "features/requests/times.h"
 
 enum { HALVES = 2 };

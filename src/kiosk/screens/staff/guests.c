@@ -7,6 +7,13 @@
 #include "base/str.h"
 #include "core/content/catalogue/own_time.h"
 #include "core/i18n/booking_words.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/forms.h"
+#include "core/i18n/msg/news.h"
+#include "core/i18n/msg/staff.h"
+#include "core/i18n/msg/tables.h"
+#include "core/i18n/msg/tickets.h"
+#include "core/i18n/msg/timetable.h"
 #include "kiosk/layout/writing.h"
 
 enum { PHONE_END = 4, SURNAMES_MAX = 200 };

@@ -1,5 +1,9 @@
 /* 交接班: whoever leaves gives what they have taken to somebody else, all at once; that one says
  * yes with badge and PIN (sign_in.c). Chosen rows are handed over in features/posts. */
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/staff.h"
+#include "core/i18n/msg/teams.h"
 #include "core/store/vault.h"
 #include "kiosk/app/missing.h"
 #include "kiosk/screens/staff/work.h"

@@ -3,6 +3,7 @@
 #include "kiosk/screens/staff/work.h"
 
 #include "core/domain/booking.h"
+#include "core/i18n/msg/staff.h"
 
 static const char *moment(const struct canvas *canvas, instant at)
 {

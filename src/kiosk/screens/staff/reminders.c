@@ -1,4 +1,5 @@
 /* What the ledgers have to say on the desk's own page. */
+#include "core/i18n/msg/tables.h"
 #include "kiosk/screens/staff/work.h"
 
 void work_put_reminders(const struct canvas *canvas, struct column *column, bool is_urgent)

@@ -4,6 +4,9 @@
 #include "kiosk/screens/staff/work.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/staff.h"
+#include "core/i18n/msg/timetable.h"
 
 enum { WHYS = MSG_STAFF_OFF_WHY_5 - MSG_STAFF_OFF_WHY_1 + 1 };
 

@@ -1,6 +1,8 @@
 /* The PIN that goes with the badge that was scanned. Whose badge it is stands nowhere: a found one
  * tells nothing. Who takes somebody's matters over (hand_over.c) says yes here: by name, as the
  * other one has just chosen them. */
+#include "core/i18n/msg/staff.h"
+#include "core/i18n/msg/studio.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/layout/writing.h"
 

@@ -1,5 +1,6 @@
 /* A broadcast's programme, by its series; and one of its sessions as a code to watch it by, which
  * is that of its replay once it is over. */
+#include "core/i18n/msg/neighbours.h"
 #include "features/teams/content.h"
 #include "kiosk/layout/chrome.h"
 

@@ -1,5 +1,7 @@
 #include "kiosk/screens/tickets/refusal.h"
 
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/common.h"
 #include "kiosk/screens/booking/no_slip.h"
 #include "kiosk/screens/booking/sessions.h"
 #include "kiosk/screens/riders/riders.h"

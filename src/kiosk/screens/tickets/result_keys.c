@@ -1,6 +1,8 @@
 #include "kiosk/screens/tickets/result_keys.h"
 
 #include "core/content/catalogue/timetable.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/kiosk.h"
 #include "kiosk/app/speak.h"
 #include "kiosk/screens/booking/sessions.h"
 

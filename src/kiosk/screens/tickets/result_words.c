@@ -1,5 +1,7 @@
 #include "kiosk/screens/tickets/result_words.h"
 
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/tickets.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/screens/screens.h"
 #include "kiosk/screens/tickets/ticket_asked.h"

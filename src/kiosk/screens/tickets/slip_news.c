@@ -1,3 +1,4 @@
+#include "core/i18n/msg/devices.h"
 #include "kiosk/screens/tickets/slip_news.h"
 #include "kiosk/app/slip_state.h"
 

@@ -6,6 +6,8 @@
 
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/request.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/neighbours.h"
 #include "core/store/records/filing.h"
 #include "features/wall/answered.h"
 #include "features/wall/content.h"

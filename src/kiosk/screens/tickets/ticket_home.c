@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/tickets.h"
 #include "kiosk/layout/promise_text.h"
 #include "kiosk/screens/tickets/slip_facts.h"
 

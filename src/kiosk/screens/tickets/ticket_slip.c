@@ -2,6 +2,8 @@
 
 #include "base/str.h"
 #include "core/domain/booking_status.h"
+#include "core/i18n/msg/devices.h"
+#include "core/i18n/msg/tickets.h"
 #include "kiosk/screens/tickets/slip_news.h"
 
 static const struct lookup_ticket *ticket_of(const struct app *app)

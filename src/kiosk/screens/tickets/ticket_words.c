@@ -1,6 +1,7 @@
 #include "kiosk/screens/tickets/ticket_words.h"
 
 #include "base/str.h"
+#include "core/i18n/msg/additions.h"
 #include "kiosk/app/visit.h"
 #include "kiosk/layout/form_help.h"
 #include "kiosk/screens/tickets/ticket_home.h"

@@ -9,6 +9,9 @@
 #include "base/base32.h"
 #include "base/str.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/riders.h"
+#include "core/i18n/msg/tickets.h"
 #include "features/help_calls/rules.h"
 #include "kiosk/app/own_lookup.h"
 

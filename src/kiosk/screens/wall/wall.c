@@ -1,6 +1,7 @@
 /* A wall, instead of its page. */
 #include "kiosk/screens/wall/wall.h"
 
+#include "core/i18n/msg/neighbours.h"
 #include "kiosk/app/detour.h"
 
 static const struct wall *wall_of(const struct app *app)

@@ -4,6 +4,8 @@
 
 #include "base/str.h"
 #include "core/domain/request_sql.h"
+#include "core/i18n/msg/neighbours.h"
+#include "core/i18n/msg/requests.h"
 #include "core/store/records/retired.h"
 #include "features/roster/pages.h"
 #include "features/teams/pages.h"

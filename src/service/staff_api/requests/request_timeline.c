@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/fleet/name.h"
+#include "core/i18n/msg/jobs.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/staff/slip_code.h"

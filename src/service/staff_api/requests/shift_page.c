@@ -10,6 +10,11 @@
 
 #include "base/str.h"
 #include "core/domain/mechanism.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/households.h"
+#include "core/i18n/msg/requests.h"
+#include "core/i18n/msg/staff.h"
+#include "core/i18n/msg/teams.h"
 #include "core/i18n/text.h"
 #include "core/pages/form.h"
 #include "core/pages/table.h"

@@ -1,5 +1,6 @@
 /* A code by text confirms the number that it was sent to, and no other. */
 #include "base/str.h"
+#include "core/i18n/msg/phone.h"
 #include "features/notifications/channel.h"
 #include "features/notifications/notification.h"
 #include "hub/public/ticket/phone.h"

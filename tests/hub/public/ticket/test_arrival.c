@@ -1,6 +1,7 @@
 /* As at the kiosk, an arrival keeps the promise that somebody comes, until a reopening. A
  * recorded call keeps the promise of a contact. */
 #include "core/crypto/ticket.h"
+#include "core/i18n/msg/tickets.h"
 #include "hub/public/ticket/phone.h"
 #include "lib/db/db.h"
 #include "service/public/switch.h"

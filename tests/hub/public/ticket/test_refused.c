@@ -1,6 +1,9 @@
 /* A kiosk prints a slip for a claim that it cannot send yet, and a neighbour is quicker. */
 #include "core/crypto/ticket.h"
 #include "core/domain/number.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/phone.h"
 #include "core/store/records/heard.h"
 #include "features/wall/street.h"
 #include "hub/public/ticket/phone.h"

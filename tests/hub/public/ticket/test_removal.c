@@ -4,6 +4,8 @@
 
 #include "base/str.h"
 #include "core/crypto/ticket.h"
+#include "core/i18n/msg/common.h"
+#include "core/i18n/msg/neighbours.h"
 #include "features/requests/photos.h"
 #include "hub/public/ticket/phone.h"
 #include "hub/web/browser.h"

@@ -4,6 +4,9 @@
 
 #include "base/str.h"
 #include "core/crypto/ticket.h"
+#include "core/i18n/msg/bookings.h"
+#include "core/i18n/msg/phone.h"
+#include "core/i18n/msg/tickets.h"
 #include "core/store/records/retired.h"
 #include "features/requests/photos.h"
 #include "hub/public/ticket/phone.h"

@@ -5,6 +5,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/copy.h"
 #include "core/content/load/key_forms.h"
+#include "core/i18n/msg/editor.h"
 #include "core/i18n/text.h"
 #include "features/publishing/uploads.h"
 #include "features/sensors/content.h"

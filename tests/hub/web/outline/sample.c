@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/tables.h"
 #include "core/pages/table.h"
 #include "core/store/body.h"
 #include "core/store/internal.h"

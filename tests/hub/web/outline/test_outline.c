@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "core/i18n/msg/hall.h"
 #include "core/pages/ledger.h"
 #include "core/staff/access.h"
 #include "core/staff/member.h"

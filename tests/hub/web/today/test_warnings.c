@@ -1,6 +1,8 @@
 /* A manager dismisses a warning until it ends or changes. */
 #include <string.h>
 
+#include "core/i18n/msg/administration.h"
+#include "core/i18n/msg/ctl.h"
 #include "core/store/disk/location.h"
 #include "features/health/dismissal.h"
 #include "features/health/report.h"
