@@ -1,5 +1,5 @@
-add_library(moves_walk STATIC walk.c press.c compare.c ../../hub/web/browser.c)
-target_link_libraries(moves_walk PRIVATE flags PUBLIC store_fixture public_phone)
+add_library(moves_walk STATIC walk.c press.c compare.c)
+target_link_libraries(moves_walk PRIVATE flags PUBLIC web_browser store_fixture public_phone)
 
 yizhan_test(test_request_moves SOURCES test_request_moves.c LINKS moves_walk)
 yizhan_long_tests(test_request_moves)

@@ -17,8 +17,8 @@ foreach(name prepare_statements test_engines test_result_cache test_step_costs)
 endforeach()
 add_executable(test_equal_histories test_equal_histories.c)
 target_link_libraries(test_equal_histories PRIVATE flags sim_planted sim_world store_fixture)
-add_executable(test_cached_pages test_cached_pages.c ${tests}/hub/web/browser.c)
-target_link_libraries(test_cached_pages PRIVATE flags life hub)
+add_executable(test_cached_pages test_cached_pages.c)
+target_link_libraries(test_cached_pages PRIVATE flags web_browser life hub)
 
 add_postgres_test(engines 5 ${with_server} $<TARGET_FILE:test_engines>)
 add_postgres_test(statements 30 ${CMAKE_COMMAND} -E env YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}

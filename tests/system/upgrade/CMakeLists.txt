@@ -14,8 +14,8 @@ yizhan_extra_tests(test_upgrade_long)
 yizhan_test_seconds(30 test_upgrade_long)
 
 yizhan_test(test_reworded_pages SOURCES test_reworded_pages.c reworded.c reworded_forms.c
-  ../../hub/web/browser.c ../../hub/web/editor/bench.c ../../hub/web/editor/filled.c
-  LINKS store_fixture public_phone)
+  ../../hub/web/editor/bench.c ../../hub/web/editor/filled.c
+  LINKS web_browser store_fixture public_phone)
 yizhan_test(test_reworded SOURCES test_reworded.c reworded.c ../../features/wall/street.c
   LINKS store_fixture)
 target_compile_definitions(test_reworded PRIVATE KEPT="${CMAKE_CURRENT_BINARY_DIR}")

@@ -1,23 +1,23 @@
 yizhan_test(test_ways_in
-  SOURCES test_ways_in.c web.c ../../hub/web/browser.c ../../kiosk/transcripts/paper.c
+  SOURCES test_ways_in.c web.c ../../kiosk/transcripts/paper.c
     ../../kiosk/transcripts/visitor.c ../../kiosk/walk/walk_forms.c
-  LINKS screens_world store_fixture public_phone)
+  LINKS web_browser screens_world store_fixture public_phone)
 target_compile_definitions(test_ways_in PRIVATE WAYS_CONTENT="${CMAKE_CURRENT_SOURCE_DIR}/content")
 yizhan_long_tests(test_ways_in)
 
-yizhan_test(test_additions SOURCES test_additions.c ../../hub/web/browser.c
-  LINKS store_fixture public_phone)
+yizhan_test(test_additions SOURCES test_additions.c
+  LINKS web_browser store_fixture public_phone)
 yizhan_test(test_kiosk_additions SOURCES test_kiosk_additions.c LINKS screens_world)
 yizhan_long_tests(test_additions)
 
-yizhan_test(test_attendance SOURCES test_attendance.c kiosk.c web.c ../../hub/web/browser.c
-  LINKS screens_world store_fixture public_phone)
+yizhan_test(test_attendance SOURCES test_attendance.c kiosk.c web.c
+  LINKS web_browser screens_world store_fixture public_phone)
 target_compile_definitions(test_attendance PRIVATE WAYS_CONTENT="${CMAKE_CURRENT_SOURCE_DIR}/content")
 yizhan_long_tests(test_attendance)
 
 foreach(test test_holder_moves test_booking_choices test_own_times)
-  yizhan_test(${test} SOURCES ${test}.c holder.c kiosk.c web.c ../../hub/web/browser.c
-    LINKS screens_world store_fixture public_phone)
+  yizhan_test(${test} SOURCES ${test}.c holder.c kiosk.c web.c
+  LINKS web_browser screens_world store_fixture public_phone)
   target_compile_definitions(${test} PRIVATE WAYS_CONTENT="${CMAKE_CURRENT_SOURCE_DIR}/content")
   yizhan_long_tests(${test})
 endforeach()
@@ -29,8 +29,8 @@ yizhan_test(test_phone_forms
 target_compile_definitions(test_phone_forms PRIVATE SHIPPED_CONTENT="${PROJECT_SOURCE_DIR}/kiosk-config")
 yizhan_long_tests(test_phone_forms)
 
-yizhan_test(test_cries SOURCES test_cries.c web.c ../../hub/web/browser.c
-  LINKS screens_world store_fixture public_phone)
+yizhan_test(test_cries SOURCES test_cries.c web.c
+  LINKS web_browser screens_world store_fixture public_phone)
 yizhan_long_tests(test_cries)
 
 yizhan_test(test_facilities SOURCES test_facilities.c kiosk.c LINKS screens_world)

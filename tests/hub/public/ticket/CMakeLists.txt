@@ -6,10 +6,10 @@ yizhan_test(test_public_frame SOURCES test_frame.c LINKS store_fixture public_ph
 yizhan_test(test_public_arrival SOURCES test_arrival.c LINKS store_fixture public_phone)
 yizhan_test(test_public_refused SOURCES test_refused.c ../../../features/wall/street.c
   LINKS store_fixture public_phone)
-yizhan_test(test_public_ticket SOURCES test_ticket.c ../../web/browser.c
-  LINKS store_fixture public_phone)
-yizhan_test(test_public_removal SOURCES test_removal.c ../../web/browser.c
-  LINKS store_fixture public_phone)
+yizhan_test(test_public_ticket SOURCES test_ticket.c
+  LINKS web_browser store_fixture public_phone)
+yizhan_test(test_public_removal SOURCES test_removal.c
+  LINKS web_browser store_fixture public_phone)
 
 add_test(NAME public_ticket_browser
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_browser.py

@@ -1,5 +1,5 @@
-yizhan_test(test_counter_editor SOURCES test_editor.c bench.c filled.c ../browser.c
-  LINKS store_fixture hub)
+yizhan_test(test_counter_editor SOURCES test_editor.c bench.c filled.c
+  LINKS web_browser store_fixture hub)
 yizhan_test_seconds(45 test_counter_editor)
 
 add_test(NAME counter_editor
@@ -9,10 +9,10 @@ set_tests_properties(counter_editor PROPERTIES
 yizhan_long_tests(counter_editor)
 yizhan_test_seconds(40 counter_editor)
 
-yizhan_test(test_editor_merge SOURCES test_merge.c bench.c filled.c ../browser.c
-  LINKS store_fixture hub)
-yizhan_test(test_editor_sections SOURCES test_sections.c bench.c filled.c ../browser.c
-  LINKS store_fixture hub)
+yizhan_test(test_editor_merge SOURCES test_merge.c bench.c filled.c
+  LINKS web_browser store_fixture hub)
+yizhan_test(test_editor_sections SOURCES test_sections.c bench.c filled.c
+  LINKS web_browser store_fixture hub)
 yizhan_test_seconds(30 test_editor_sections)
 yizhan_long_tests(test_counter_editor test_editor_merge test_editor_sections)
 
@@ -33,8 +33,8 @@ set_tests_properties(counter_planned_timetable PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(counter_planned_timetable)
 
-yizhan_test(test_editor_defaults SOURCES test_defaults.c bench.c filled.c meaning.c ../browser.c
-  LINKS store_fixture hub)
+yizhan_test(test_editor_defaults SOURCES test_defaults.c bench.c filled.c meaning.c
+  LINKS web_browser store_fixture hub)
 yizhan_long_tests(test_editor_defaults)
 
 # In CI, counter_planned_timetable changes a timetable without a browser.

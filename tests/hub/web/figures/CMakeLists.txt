@@ -1,5 +1,5 @@
-yizhan_test(test_counter_figures SOURCES test_figures.c ../browser.c LINKS store_fixture hub)
-yizhan_test(test_counter_callers SOURCES test_callers.c ../browser.c LINKS store_fixture hub)
+yizhan_test(test_counter_figures SOURCES test_figures.c LINKS web_browser store_fixture hub)
+yizhan_test(test_counter_callers SOURCES test_callers.c LINKS web_browser store_fixture hub)
 
 add_test(NAME counter_figures
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_browser.py)

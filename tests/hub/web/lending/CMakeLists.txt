@@ -1,2 +1,2 @@
-yizhan_test(test_counter_lending SOURCES test_lending.c ../browser.c LINKS store_fixture hub)
+yizhan_test(test_counter_lending SOURCES test_lending.c LINKS web_browser store_fixture hub)
 yizhan_long_tests(test_counter_lending)

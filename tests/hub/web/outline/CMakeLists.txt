@@ -1,1 +1,1 @@
-yizhan_test(test_outline SOURCES test_outline.c sample.c ../browser.c LINKS store_fixture hub)
+yizhan_test(test_outline SOURCES test_outline.c sample.c LINKS web_browser store_fixture hub)

@@ -1,1 +1,1 @@
-yizhan_test(test_counter_pictures SOURCES test_pictures.c ../browser.c LINKS store_fixture hub)
+yizhan_test(test_counter_pictures SOURCES test_pictures.c LINKS web_browser store_fixture hub)

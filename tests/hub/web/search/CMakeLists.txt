@@ -1,4 +1,4 @@
-yizhan_test(test_counter_search SOURCES test_search.c ../browser.c LINKS store_fixture hub)
+yizhan_test(test_counter_search SOURCES test_search.c LINKS web_browser store_fixture hub)
 
 add_test(NAME counter_search
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_search.py)
