@@ -11,7 +11,7 @@
 # The folder of kiosk-config that the examples are taken from.
 source: demo
 # The number of this edition of the examples. A programme's record keeps it.
-edition: 9
+edition: 10
 # These keys describe the demo's own house, people and prices, so every example loses them.
 omit: [where, cost, grid, room, photo, members, works]
 # Every example of a section gets these keys. Screens work out a missing `when` from the days and hours.

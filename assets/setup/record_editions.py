@@ -28,7 +28,7 @@ import yaml
 
 # A new release goes at the end, because stations store the numbers of the editions.
 RELEASES = ["6ec1134", "9652cf89", "78d5200c", "110ee341", "8f451ba1", "980583e1", "bcb53ca8",
-            "e2723c1e"]
+            "e2723c1e", "eb97a5e2"]
 HERE = pathlib.Path(__file__).resolve().parent
 PLAN = "assets/setup/programmes.yaml"
 ERRANDS = "assets/setup/errands.yaml"

@@ -17,6 +17,6 @@ add_test(NAME updated_stations COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_
 set_tests_properties(updated_stations PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
 yizhan_long_tests(updated_stations)
-yizhan_sample(updated_stations bcb53ca8_e2723c1e_rest_stop e2723c1e_centre e2723c1e_point
+yizhan_sample(updated_stations e2723c1e_eb97a5e2_rest_stop eb97a5e2_centre eb97a5e2_point
   one_update_changes_the_copy_and_its_original)
 yizhan_test_seconds(20 updated_stations)
