@@ -74,7 +74,15 @@ static void retire_effect(struct application *a)
            "UPDATE pool SET returned = returned + (granted - returned - drawn)"
            " WHERE owner = ?1 AND granted - returned - drawn > 0",
            "s", a->body.kiosk);
-    db_run(db, "UPDATE kiosk SET state = 'retired' WHERE id = ?1", "s", a->body.kiosk);
+    query = db_query(db, "UPDATE kiosk SET state = 'retired' WHERE id = ?1 RETURNING station", "s",
+                     a->body.kiosk);
+    char station[KIOSK_ID_SIZE] = "";
+    while (query_next(query)) {
+        str_copy(station, sizeof station, query_text(query, 0));
+    }
+    if (station[0] != '\0' && !a->store->is_rebuilding) {
+        due_set(a->store, "lend", station, a->judged_at); /* The other kiosks get its share. */
+    }
     db_run(db, "UPDATE call SET closed_at = ?2 WHERE kiosk = ?1 AND closed_at IS NULL", "si",
            a->body.kiosk, a->judged_at);
     feed_mark(a->store, "call", a->body.kiosk);

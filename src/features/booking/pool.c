@@ -179,9 +179,11 @@ static void lend_session(struct store *store, const struct series *series, const
     bool has_pool = db_int(store->db, 0, "SELECT 1 FROM pool WHERE session = ?1 AND owner = ?2",
                            "ss", session, kiosk) != 0;
     int64_t lent =
-        db_int(store->db, 0, "SELECT sum(granted) FROM pool WHERE session = ?1 AND owner <> 'hub'",
+        db_int(store->db, 0,
+               "SELECT sum(p.granted - p.returned) FROM pool p JOIN kiosk k ON k.id = p.owner"
+               " WHERE p.session = ?1 AND p.owner <> 'hub' AND k.state = 'active'",
                "s", session);
-    /* A kiosk enrolled later shares what is not lent yet. */
+    /* A kiosk enrolled later shares what is not lent yet. A retired one has no part of it. */
     int64_t share = booking_allotment(series->bookable.capacity, 1) - lent;
     seats = share < seats ? (int32_t)share : seats;
     if (has_pool || seats <= 0 ||

@@ -406,6 +406,31 @@ static void test_retire(void)
     world_stop(&world);
 }
 
+/* The first kiosk was lent the whole share, and may have promised some of it. */
+static void test_the_next_kiosk_is_lent_a_retired_one_s_share(void)
+{
+    for (int promised = 0; promised <= 2; promised++) {
+        struct world world;
+        struct verdict verdict;
+        char ticket[TICKET_SIZE];
+        struct apply_context context = {.arrived_at = TEST_NOW, .by_staff = true};
+        world_start(&world, 2);
+        for (int i = 0; i < promised; i++) {
+            link_book(&world.kiosks[0], large, 1, "demo-1", i + 1, ticket);
+        }
+        world_settle(&world);
+        CHECK_INT(query_session_counts(world.kiosks[1].store, large, 12).left_own, 0);
+        CHECK_INT(store_submit(world.hub.store, OP_RETIRE, "{\"kiosk\":\"demo-1\"}", NULL, &context,
+                               NULL, &verdict),
+                  OK);
+        world_hub_time(&world);
+        CHECK(link_settle(&world.kiosks[1], &world.hub));
+        CHECK_INT(query_session_counts(world.kiosks[1].store, large, 12).left_own, 2);
+        CHECK_INT(left_at_hub(&world, large, 12), 10 - promised);
+        world_stop(&world);
+    }
+}
+
 /* ---- random steps ---- */
 
 enum { STEPS = 2500, TICKETS_MAX = 6000 };
@@ -556,6 +581,7 @@ int main(void)
     test_contact_rules();
     test_a_queue_is_no_abuse();
     test_retire();
+    test_the_next_kiosk_is_lent_a_retired_one_s_share();
     walk_random(1, KIOSKS_GO_BACK);
     walk_random(2, HUB_GOES_BACK);
     return check_done();
