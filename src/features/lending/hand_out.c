@@ -61,6 +61,28 @@ static bool may_repeat_number(const struct application *a, const struct supply *
            a->body.helper[0] != '\0';
 }
 
+/* Anybody can type a card holder's number, so that does not use up her card's share. Returns the
+ * last moment at which a hand-out to the number still counts for the asking card. It does if it was
+ * before the card was made, or before another card of hers ended and left its shares to the number.
+ */
+static instant find_number_counts_until(struct store *store, const struct holder *holder)
+{
+    instant until = card_is_key(holder->keys[0]) ? 0 : INT64_MAX;
+    for (size_t i = 0; i < holder->n && until != INT64_MAX; i++) {
+        char id[HASH_SIZE + 1] = "";
+        if (!card_is_key(holder->keys[i])) {
+            continue;
+        }
+        memcpy(id, holder->keys[i], HASH_SIZE);
+        instant at =
+            i == 0 ? db_int(store->db, INT64_MAX, "SELECT made_at FROM card WHERE id = ?1", "s", id)
+                   : db_int(store->db, 0, "SELECT coalesce(ended_at, 0) FROM card WHERE id = ?1",
+                            "s", id);
+        until = at > until ? at : until;
+    }
+    return until;
+}
+
 static struct supply_facts gather(struct application *a, const struct supply *supply)
 {
     const struct article *article = &supply->article;
@@ -74,6 +96,7 @@ static struct supply_facts gather(struct application *a, const struct supply *su
     struct holder holder, own;
     card_find_holder(a->store, a->envelope->contact, &holder);
     card_find_replaced(a->store, a->envelope->contact, &own);
+    instant number_counts_until = find_number_counts_until(a->store, &holder);
     for (size_t i = 0; i < holder.n; i++) {
         /* The share is one person's, but its number collects the goods, so a stranger gets none. */
         bool is_own =
@@ -85,6 +108,9 @@ static struct supply_facts gather(struct application *a, const struct supply *su
             "bsii", holder.keys[i], (size_t)HASH_SIZE, article->group,
             instant_of_day(days.first, 0), instant_of_day(days.last + 1, 0));
         while (query_next(query)) {
+            if (!card_is_key(holder.keys[i]) && query_int(query, 0) > number_counts_until) {
+                continue;
+            }
             facts.taken++;
             if (is_own && str_equal(query_text(query, 2), article->station) &&
                 may_repeat_number(a, supply, query_int(query, 0))) {

@@ -117,9 +117,32 @@ static void test_quota(struct world *world)
     CHECK_INT(world_int(world->hub.store,
                         "SELECT count(e.contact) FROM hand_out h JOIN envelope e ON e.op = h.op"),
               0);
+    /* Anybody may have typed the number, so her cards still have their share, and only that. */
     CHECK_STR(heard(world, say(world, 1, OP_HAND_OUT, ASKED, 7)), "none");
-    CHECK_STR(heard(world, say(world, 1, OP_HAND_OUT, ASKED, 'b')), "quota");
+    CHECK_STR(heard(world, say(world, 1, OP_HAND_OUT, ASKED, 7)), "quota");
+    CHECK_STR(heard(world, say(world, 1, OP_HAND_OUT, ASKED, 'b')), "none");
+    CHECK_STR(heard(world, say(world, 1, OP_HAND_OUT, ASKED, 'a')), "quota");
     expect_shelf(world, "short");
+}
+
+static void test_making_or_erasing_a_card_renews_no_share(struct world *world)
+{
+    static const char first[] = "{\"card\":\"aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa\"}";
+    CHECK_STR(heard(world, say(world, 0, OP_HAND_OUT, ASKED, 7)), "none");
+    world->clock.wall += MINUTE_S;
+    heard(world, say(world, 0, OP_CARD, first, 7));
+    CHECK_STR(heard(world, say(world, 0, OP_HAND_OUT, ASKED, 'a')), "quota");
+
+    heard(world,
+          say(world, 0, OP_CARD, "{\"card\":\"bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb\",\"parts\":1}", 8));
+    heard(world,
+          say(world, 0, OP_CARD, "{\"card\":\"cccccccccccccccccccccccccccccccc\",\"parts\":1}", 8));
+    world->clock.wall += MINUTE_S;
+    CHECK_STR(heard(world, say(world, 0, OP_HAND_OUT, ASKED, 'b')), "none");
+    world->clock.wall += MINUTE_S;
+    heard(world, say(world, 0, OP_CARD_END, "{\"card\":\"bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb\"}", 0));
+    world_hub_time(world);
+    CHECK_STR(heard(world, say(world, 0, OP_HAND_OUT, ASKED, 'c')), "quota");
 }
 
 static int32_t ask_for_number(struct world *world, const char *body, int who)
@@ -394,6 +417,7 @@ static void test_concerns(struct world *world)
 int main(void)
 {
     void (*const tests[])(struct world *) = {test_quota,
+                                             test_making_or_erasing_a_card_renews_no_share,
                                              test_number_stays_with_its_card,
                                              test_a_phone_number_does_not_reveal_a_parcel,
                                              test_asked_too_late,
