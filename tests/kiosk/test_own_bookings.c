@@ -459,17 +459,21 @@ static void test_staff_confirm_a_card(struct stage *s)
 
 /* ---- a number without its code ---- */
 
-static const char *ask_about(struct stage *s, const char *ask, const char *number)
+static const char *ask_about_session(struct stage *s, const char *ask, const char *number,
+                                     const char *session)
 {
     unsigned char contact[HASH_SIZE];
     char hex[2 * HASH_SIZE + 1];
     CHECK_INT(envelope_contact(s->world.store, &contact_cost_least, number, contact), OK);
     hex_encode(contact, sizeof contact, hex);
     return ask_hub(s, &s->line,
-                   arena_printf(&s->arena,
-                                "{\"ask\":\"%s\",\"contact\":\"%s\","
-                                "\"session\":\"photo-class.2026-11-25\"}",
-                                ask, hex));
+                   arena_printf(&s->arena, "{\"ask\":\"%s\",\"contact\":\"%s\",\"session\":\"%s\"}",
+                                ask, hex, session));
+}
+
+static const char *ask_about(struct stage *s, const char *ask, const char *number)
+{
+    return ask_about_session(s, ask, number, "photo-class.2026-11-25");
 }
 
 static void test_only_a_code_lists_her_tickets(struct stage *s)
@@ -501,6 +505,13 @@ static void test_guesses_about_one_number_are_limited(struct stage *s)
     static const char *const numbers[] = {"13800376041", "13800376042"};
     for (size_t n = 0; n < 2; n++) {
         (void)book(s, "photo-class.2026-11-25", numbers[n]);
+        /* A stranger must not find that a confidential booking has used up a guess. */
+        if (n == 1) {
+            world_publish_changed(
+                &s->world, content_dir, "series", "quiet",
+                "{\"name\":\"Counselling\",\"confidential\":true,\"shown\":\"Meeting\"," SERIES);
+            (void)ask_about_session(s, "limit", numbers[n], "quiet.2026-11-28");
+        }
         for (int i = 0; i < 7; i++) {
             CHECK_INT(strstr(ask_about(s, "limit", numbers[n]), "already_booked") != NULL, i < 5);
         }

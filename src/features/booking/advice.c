@@ -19,11 +19,7 @@ static struct verdict judge(struct store *store, const char *session, const unsi
 void advice_put_limit(struct store *store, const char *session,
                       const unsigned char contact[HASH_SIZE], instant now, struct buf *out)
 {
-    struct session_plan plan;
-    struct verdict verdict = {.reason = REASON_NONE};
-    if (session_lookup(store, session, &plan) && !plan.series->is_confidential) {
-        verdict = judge(store, session, contact, now);
-    }
+    struct verdict verdict = judge(store, session, contact, now);
     bool is_limit =
         verdict.reason == REASON_ALREADY_BOOKED || verdict.reason == REASON_TOO_MANY_BOOKINGS;
     buf_printf(out, "{\"reason\":\"%s\",\"limit\":%d}",

@@ -4,6 +4,7 @@
 #include "core/staff/member.h"
 #include "core/store/records/query.h"
 #include "features/booking/absence_hold.h"
+#include "features/booking/contact_limits.h"
 #include "features/booking/places.h"
 
 bool booking_read(struct application *a, const char *ticket, struct booking_row *out)
@@ -68,16 +69,32 @@ void facts_list_meals(struct store *store, struct buf *out)
     }
 }
 
+static void list_ordinary(const struct series *all, size_t n, struct buf *out)
+{
+    for (const struct series *one = all; one < all + n; one++) {
+        if (!one->is_confidential) {
+            buf_printf(out, " %s ", one->id);
+        }
+    }
+}
+
 /* The op's own slip is not counted, nor are other meals of the event that it orders from. */
 void facts_gather_contact(struct application *a, const unsigned char *contact, const char *session,
                           struct booking_facts *facts)
 {
-    struct buf meals = {0};
+    const struct catalogue *catalogue = store_catalogue_locked(a->store);
+    struct buf meals = {0}, ordinary = {0};
     struct session_ref ref;
     if (contact == NULL || !session_id_parse(session, &ref)) {
         return;
     }
+    facts->has_contact = true;
+    if (!contact_limits_apply(a->store, session)) {
+        return;
+    }
     facts_list_meals(a->store, &meals);
+    list_ordinary(catalogue->series, catalogue->series_len, &ordinary);
+    list_ordinary(catalogue->rooms, catalogue->rooms_len, &ordinary);
     struct query *query =
         db_query(a->store->db,
                  "SELECT count(DISTINCT CASE WHEN b.is_sharer = 0 AND t.lead <> ?5"
@@ -88,16 +105,17 @@ void facts_gather_contact(struct application *a, const unsigned char *contact, c
                  " FROM envelope e"
                  " JOIN booking b ON b.op = e.op JOIN ticket t ON t.op = b.op"
                  " WHERE e.contact = ?1 AND b.ends_at > ?3"
-                 " AND " BOOKING_IS_OPEN " AND b.ticket <> ?4",
-                 "bsississ", contact, (size_t)HASH_SIZE, session, a->judged_at, a->body.ticket,
-                 a->body.lead, (int64_t)facts->is_sharer, meals.data, ref.bookable);
-    facts->has_contact = true;
+                 " AND " BOOKING_IS_OPEN " AND b.ticket <> ?4"
+                 " AND instr(?9, ' ' || b.programme || ' ') > 0",
+                 "bsississs", contact, (size_t)HASH_SIZE, session, a->judged_at, a->body.ticket,
+                 a->body.lead, (int64_t)facts->is_sharer, meals.data, ref.bookable, ordinary.data);
     if (query_next(query)) {
         facts->contact_open = (int32_t)query_int(query, 0);
         facts->contact_in_session = (int32_t)query_int(query, 1);
         query_end(query);
     }
     buf_fini(&meals);
+    buf_fini(&ordinary);
 }
 
 bool facts_gather_pool(struct application *a, const char *id, const struct session_plan *session,

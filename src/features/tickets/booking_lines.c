@@ -64,9 +64,13 @@ static void set_state(struct ticket_builder *b)
 static void add_offer(struct ticket_builder *b)
 {
     instant by = b->view->answer_by;
-    const char *line = by == 0 ? SAY(b, MSG_OFFER_SAY)
-                               : SAY_WITH(b, by <= b->now ? MSG_OFFER_LATE : MSG_OFFER_BY,
-                                          ticket_say_time(b, by, 0));
+    enum msg words = by <= b->now ? MSG_OFFER_LATE : MSG_OFFER_BY;
+    /* Her hours begin when staff tell her. Until then, the offer lasts until the start. */
+    if (by == 0) {
+        by = b->view->starts_at;
+        words = by <= b->now ? MSG_OFFER_LATE : MSG_OFFER_SAY;
+    }
+    const char *line = SAY_WITH(b, words, ticket_say_time(b, by, 0));
     ticket_add_notice(b, TICKET_WARNING, "calendar", SAY(b, MSG_OFFER_TITLE), line);
 }
 

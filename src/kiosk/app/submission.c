@@ -399,7 +399,7 @@ void submission_answered(struct app *app, const struct event *event, struct effe
 }
 
 /* It stands otherwise than the result says: cancelled or withdrawn at another terminal, called off,
- * refused, or a place has come free for who was waiting. */
+ * refused, changed, or a place has come free for who was waiting. */
 static bool is_otherwise(struct app *app)
 {
     const struct submission *submission = &app->visit.submission;
@@ -411,7 +411,8 @@ static bool is_otherwise(struct app *app)
     bool has_place = submission->answer.hub_answered &&
                      submission->answer.verdict.code == VERDICT_WAITING &&
                      booking_status_of(ticket.state) == BOOKING_STATUS_BOOKED;
-    return has_place || booking_is_cancelled(booking_status_of(ticket.state)) ||
+    return has_place || (!submission->is_recalled && ticket.view.is_changed) ||
+           booking_is_cancelled(booking_status_of(ticket.state)) ||
            str_equal(ticket.state, request_state_word(REQUEST_WITHDRAWN)) ||
            (submission->answer.verdict.code != VERDICT_REFUSED &&
             str_equal(ticket.state, request_state_word(REQUEST_REFUSED)));

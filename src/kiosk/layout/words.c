@@ -68,7 +68,7 @@ const char *session_words(const struct canvas *canvas, const struct session_info
                   TN(canvas, info->left));
     case SESSION_WAITING:
         return info->facts.waiting_parties > 0
-                   ? TF(canvas, MSG_SESSION_WAITING, TN(canvas, info->facts.waiting_parties))
+                   ? TF(canvas, MSG_SESSION_WAITING, TN(canvas, info->facts.waiting_seats))
                    : T(canvas, MSG_SESSION_FULL_WAIT);
     case SESSION_NOTED:
         return T(canvas, MSG_SESSION_NOTED);

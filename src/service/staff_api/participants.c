@@ -13,6 +13,7 @@
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
 #include "features/booking/collect.h"
+#include "features/booking/double.h"
 #include "features/booking/own_answer.h"
 #include "features/booking/session_off.h"
 #include "features/contacts/rename.h"
@@ -127,7 +128,8 @@ enum {
     AT_CAME,
     AT_THERE,
     AT_ENVELOPE,
-    AT_SLIP
+    AT_SLIP,
+    AT_DOUBLE
 };
 
 /* Appends the children who were named after the booking was made, and who may collect them. */
@@ -172,6 +174,7 @@ static bool read_participant(const struct desk *desk, const struct series *serie
         .people = (int32_t)query_int(query, AT_PEOPLE),
         .came = (int32_t)query_int(query, AT_CAME),
         .is_walk_in = !query_is_null(query, AT_THERE),
+        .is_double = query_int(query, AT_DOUBLE) != 0,
         .turn_at = query_int(query, AT_TURN),
         .ends_at = query_int(query, AT_ENDS)};
     json_decref(person);
@@ -237,11 +240,12 @@ enum status participants_read(const struct desk *desk, const char *session, cons
         " b.ends_at, b.purpose, e.box,"
         " CASE WHEN b.state = 'checked_in' THEN " PARTY_CAME_SQL " ELSE 0 END,"
         " (SELECT o.body ->> 'there' FROM op o WHERE o.n = b.op), e.op,"
-        " coalesce((SELECT t.lead FROM ticket t WHERE t.op = b.op), b.ticket)"
+        " coalesce((SELECT t.lead FROM ticket t WHERE t.op = b.op), b.ticket),"
+        " CASE WHEN ?2 <> 0 AND " BOOKING_IS_DOUBLE " THEN 1 ELSE 0 END"
         " FROM booking b LEFT JOIN envelope e ON e.op = b.op"
         " WHERE b.session = ?1 AND (" BOOKING_IS_LISTED " OR " BOOKING_WAS_CALLED_OFF
         ") ORDER BY CASE WHEN b.state = 'waiting' THEN 1 ELSE 0 END, 4, b.op",
-        "s", session);
+        "si", session, (int64_t)series->is_confidential);
     while (out->n < most && query_next(query)) {
         if (only != NULL && !is_among(query_text(query, AT_TICKET), only)) {
             continue;

@@ -46,6 +46,7 @@ struct participant {
     int32_t people;
     int32_t came; /* of the party, once it is checked in */
     bool is_walk_in;
+    bool is_double;  /* features/booking/double.h */
     instant turn_at; /* their own time within the session; 0: none */
     instant ends_at;
 };

@@ -14,6 +14,7 @@
 #include "features/backup_copies/places.h"
 #include "features/booking/absence_hold.h"
 #include "features/booking/advice.h"
+#include "features/booking/contact_limits.h"
 #include "features/booking/free_turns.h"
 #include "features/emergency/alarm.h"
 #include "features/remote_help/command.h"
@@ -246,11 +247,15 @@ out:
 /* ---- ask ---- */
 
 /* The answer tells whether a number has booked a session, so a neighbour must not be able to try
- * one session after another. Beyond the limits, the visitor learns it only when she books. */
+ * one session after another. Beyond the limits, the visitor learns it only when she books. A
+ * question about a confidential event is not counted, because he could see that one is missing. */
 static bool may_advise(struct handling *h)
 {
     const struct own_setup *own = &h->server->own;
     instant now = server_now(h);
+    if (!contact_limits_apply(h->server->store, wire_text(h->body, "session"))) {
+        return false;
+    }
     if (now - h->session->ask_window_at >= ASK_WINDOW_S || now < h->session->ask_window_at) {
         h->session->ask_window_at = now;
         h->session->asks = 0;

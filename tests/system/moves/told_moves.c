@@ -88,6 +88,10 @@ static bool book_on_phone(struct told *told, int slip)
     if (phone_shows(phone, "name=\"phone\"")) {
         phone_send(phone, phone_find_form(phone, "name=\"phone\""), fill_form(told, phone->body));
     }
+    /* She is asked before her party waits, and agrees. */
+    if (phone->location[0] == '\0' && phone_shows(phone, "还没约上")) {
+        phone_send(phone, phone_find_form(phone, "name=\"phone\""), fill_form(told, phone->body));
+    }
     (void)admit(told, told->walk.hub);
     return true;
 }

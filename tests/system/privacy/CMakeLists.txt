@@ -46,3 +46,10 @@ set_tests_properties(privacy_ticket_number PROPERTIES ENVIRONMENT "YIZHAN_BIN=${
 yizhan_test_seconds(90 privacy_ticket_number)
 yizhan_long_tests(privacy_ticket_number)
 yizhan_sample(privacy_ticket_number the_slips_of_a_kiosk what_a_member_does_is_marked)
+
+yizhan_test(test_typed_number
+  SOURCES test_typed_number.c ../ways_in/holder.c ../ways_in/kiosk.c ../ways_in/web.c
+  LINKS web_browser screens_world store_fixture public_phone)
+target_compile_definitions(test_typed_number
+  PRIVATE WAYS_CONTENT="${CMAKE_CURRENT_SOURCE_DIR}/../ways_in/content")
+yizhan_long_tests(test_typed_number)

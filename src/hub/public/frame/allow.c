@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 
+#include "core/store/records/retired.h"
 #include "hub/public/frame/page.h"
 
 const char *public_address(const struct public_visit *visit)
@@ -24,12 +25,13 @@ bool public_allow(struct public_visit *visit, enum public_limit kind, const char
 }
 
 bool public_allow_entry(struct public_visit *visit, const char *station, struct public_use link,
-                        const char *phone)
+                        struct public_entry entry)
 {
+    bool is_discreet = retired_is_discreet(visit->html.store, entry.is_request, entry.programme);
     const struct public_use uses[] = {{LIMIT_ADDRESS_ENTRIES, public_address(visit)},
                                       {LIMIT_STATION, station},
                                       link,
-                                      {LIMIT_PHONE, phone}};
+                                      {LIMIT_PHONE, is_discreet ? "" : entry.phone}};
     return answer_if_waiting(
         visit, public_limits_take(visit->call->ctx, uses, sizeof uses / sizeof uses[0]));
 }

@@ -180,7 +180,9 @@ static bool allow_entry(struct report *report, const struct intent *intent, bool
     }
     struct public_use link = {report->origin.is_card ? LIMIT_CARD : LIMIT_POSTER,
                               report->origin.code.id};
-    return public_allow_entry(visit, station, link, intent->person.phone);
+    struct public_entry entry = {true, intent->kind == OP_FILE ? intent->file.request : "",
+                                 intent->person.phone};
+    return public_allow_entry(visit, station, link, entry);
 }
 
 static enum route_next prepare(struct report *report, struct intent *intent)

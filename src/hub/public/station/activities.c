@@ -18,7 +18,7 @@
 /* Booking usually opens 14 days ahead, so the list has today and those days. */
 enum { DAY_TABS = 4, DAYS_LISTED = 15, DATES_SHOWN = 12 };
 
-static struct agenda_source source_of(const struct station_visit *page)
+struct agenda_source station_make_source(const struct station_visit *page)
 {
     return (struct agenda_source){.catalogue = page->catalogue,
                                   .station = page->visit.station->id,
@@ -125,7 +125,7 @@ static const char *name_day(struct arena *arena, day_number day)
 
 static struct agenda load_day(const struct station_visit *page, day_number day)
 {
-    struct agenda_source source = source_of(page);
+    struct agenda_source source = station_make_source(page);
     struct agenda_range range = {.of = AGENDA_ACTIVITIES, .from = day, .days = 1};
     return agenda_load(&source, &range, page->visit.html.arena);
 }
@@ -223,7 +223,7 @@ size_t station_put_moves(struct station_visit *page, day_number first, day_numbe
 
 static bool meets(const struct station_visit *page, const char *series, day_number from, int days)
 {
-    struct agenda_source source = source_of(page);
+    struct agenda_source source = station_make_source(page);
     struct agenda_range range = {
         .of = AGENDA_ACTIVITIES, .from = from, .days = days, .series = series};
     return agenda_load(&source, &range, page->visit.html.arena).n > 0;
@@ -279,7 +279,7 @@ static enum route_next show_days(struct station_visit *page)
 void station_put_dates(struct station_visit *page, const struct series *series, const char *heading,
                        size_t most)
 {
-    struct agenda_source source = source_of(page);
+    struct agenda_source source = station_make_source(page);
     struct agenda agenda = agenda_next(&source, series->id, most, page->visit.html.arena);
     if (agenda.n == 0) {
         html_notice(&page->visit.html, "", SAY(page, MSG_STATION_PAGE_NO_DATES));
@@ -374,7 +374,7 @@ static enum route_next show_session(struct station_visit *page, const struct ses
 enum route_next station_show_activities(struct station_visit *page)
 {
     const char *id = page->args[0];
-    struct agenda_source source = source_of(page);
+    struct agenda_source source = station_make_source(page);
     struct session_info info;
     if (id[0] == '\0') {
         return show_days(page);

@@ -75,6 +75,9 @@ static bool prepare(struct station_visit *page, struct phone_form *form, struct 
                                      find_place(page, form, html->lang)));
         return false;
     }
+    if (attempt == ATTEMPT_NEW && waiting_ask(page, form, intent)) {
+        return false;
+    }
     if (attempt == ATTEMPT_NEW) {
         enum confirm_next step =
             confirm_check(&page->confirm, visit, intent->person.phone, CONFIRM_FOR_ENTRY);
@@ -82,8 +85,10 @@ static bool prepare(struct station_visit *page, struct phone_form *form, struct 
             *next = ROUTE_CHANGES;
             return step == CONFIRM_SENDS;
         }
-        if (!public_allow_entry(visit, visit->station->id, (struct public_use){.key = ""},
-                                intent->person.phone)) {
+        struct public_entry entry = {form->kind != NULL,
+                                     form->kind != NULL ? form->kind->id : form->series->id,
+                                     intent->person.phone};
+        if (!public_allow_entry(visit, visit->station->id, (struct public_use){.key = ""}, entry)) {
             *next = ROUTE_ANSWERS;
             return true;
         }
@@ -165,6 +170,8 @@ void entry_put(struct station_visit *page, struct phone_form *form, const char *
                    "<input type=\"hidden\" name=\"where\" value=\"%s\">",
                    text_number(html->arena, page->starts_at),
                    text_number(html->arena, page->ends_at), find_place(page, form, LANG_ZH));
+        const char *agreement = waiting_put_answer(page, form);
+        button = agreement != NULL ? agreement : button;
     }
     phone_form_put_errors(form);
     phone_form_put_questions(form);

@@ -27,6 +27,7 @@ struct station_visit {
     /* The change is over and made no ticket, so the form is shown again. */
     bool is_shown_again;
     instant starts_at, ends_at; /* of the session that the form books, or 0 */
+    bool asks_to_wait;          /* The form is shown again, because the party would have to wait. */
     bool takes_forms; /* Requests can be sent from these pages, without a poster's code. */
     struct confirm confirm;
     struct outside_op op;
@@ -108,6 +109,9 @@ enum route_next station_show_errands(struct station_visit *page);
 
 /* ---- activities.c ---- */
 
+/* The station's sessions, with the places that a phone may book. */
+struct agenda_source station_make_source(const struct station_visit *page);
+
 /* A card with the next dates of an activity. */
 void station_put_dates(struct station_visit *page, const struct series *series, const char *heading,
                        size_t most);
@@ -131,5 +135,14 @@ bool entry_take(struct station_visit *page, struct phone_form *form, enum route_
 /* Says why the rules refused the form, if they did. */
 void entry_put_refusal(struct station_visit *page);
 void entry_put(struct station_visit *page, struct phone_form *form, const char *button);
+
+/* ---- waiting.c ---- */
+
+/* Puts the question on the form if a date would wait and she has not agreed to that. True: it
+ * has done so, and the form must be shown again. */
+bool waiting_ask(struct station_visit *page, struct phone_form *form, const struct intent *intent);
+/* Writes the hidden field that says whether sending the form agrees to wait. Returns the button's
+ * label if the question needs its own, or else NULL. */
+const char *waiting_put_answer(struct station_visit *page, const struct phone_form *form);
 
 #endif

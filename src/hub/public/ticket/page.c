@@ -17,6 +17,7 @@
 #include "features/booking/by_phone.h"
 #include "features/booking/slip_dates.h"
 #include "features/requests/photos.h"
+#include "features/tickets/date_tally.h"
 #include "hub/form/losses.h"
 #include "hub/public/confirm/confirm.h"
 #include "hub/public/files.h"
@@ -158,17 +159,15 @@ static bool is_held(const char *state)
     return !booking_is_cancelled(booking_status_of(state));
 }
 
-/* One printed slip can cover bookings for several dates. Sets *n to the number of those that are
- * not cancelled, and returns the first of them that has not ended, or else the last, or NULL. */
-static const struct slip_date *find_held(const struct ticket_work *work, size_t *n)
+/* One printed slip can cover bookings for several dates. Of those that are not cancelled, returns
+ * the first that has not ended, or else the last, or NULL. */
+static const struct slip_date *find_held(const struct ticket_work *work)
 {
     const struct slip_date *next = NULL;
-    *n = 0;
     for (size_t i = 0; i < work->ticket.dates_n; i++) {
         const struct slip_date *date = &work->ticket.dates[i];
         if (is_held(date->state)) {
             next = next != NULL && next->ends_at > work->visit.html.now ? next : date;
-            ++*n;
         }
     }
     return next;
@@ -178,9 +177,13 @@ static const struct slip_date *find_held(const struct ticket_work *work, size_t 
  * last, if all have ended), or NULL if there is none or the page already shows that booking. */
 static const struct slip_date *find_other_date(const struct ticket_work *work)
 {
-    size_t n = 0;
-    const struct slip_date *next = find_held(work, &n);
+    const struct slip_date *next = find_held(work);
     return next != NULL && !str_equal(next->ticket, work->ticket.view.ticket) ? next : NULL;
+}
+
+static struct date_tally count_dates(const struct ticket_work *work)
+{
+    return date_tally_count(work->ticket.dates, work->ticket.dates_n, work->visit.html.now);
 }
 
 /* Returns the line with the ticket's date. `is_alone` means that the ticket's status is not shown
@@ -201,14 +204,16 @@ static const char *say_date(const struct ticket_work *work, bool is_alone)
     if (view->is_request) {
         return html_say(html, MSG_KEPT_FILED, ticket_moment(html, view->created_at));
     }
-    size_t n = 0;
-    (void)find_held(work, &n);
+    struct date_tally tally = count_dates(work);
     const struct slip_date *next = find_other_date(work);
     bool is_other = next != NULL;
     enum booking_status status = booking_status_of(is_other ? next->state : view->state);
-    const char *more = n > 1                                    ? html_say(html, MSG_DATES_COUNT, n)
-                       : booking_has_place(status) || !is_alone ? NULL
-                                                                : booking_say(html->lang, status);
+    const char *more = NULL;
+    if (tally.held > 1) {
+        more = date_tally_say_count(tally, html->lang, html->arena);
+    } else if (is_alone && !booking_has_place(status)) {
+        more = booking_say(html->lang, status);
+    }
     instant at = is_other ? next->starts_at
                           : own_time_find(work->reading.catalogue, BOOKED_TIME(view)).comes_at;
     const char *date =
@@ -312,8 +317,7 @@ static int64_t rank_ticket(const struct ticket_work *work)
                    ? view->agreed_at
                    : (public_ticket_is_open(&work->ticket, now) ? 2 : 3) * band - view->created_at;
     }
-    size_t n = 0;
-    const struct slip_date *next = find_held(work, &n);
+    const struct slip_date *next = find_held(work);
     instant at = next != NULL ? next->starts_at : view->starts_at;
     bool is_coming =
         next != NULL ? next->ends_at > now : is_held(view->state) && view->ends_at > now;
@@ -410,6 +414,11 @@ static const char *choose_heading(const struct ticket_work *work,
 {
     const struct html *html = &work->visit.html;
     const struct ticket_view *view = &work->ticket.view;
+    bool has_refused = route_query(work->visit.call, "missed")[0] != '\0';
+    const char *partial = date_tally_say_result(count_dates(work), has_refused, html->lang);
+    if (work->is_confirmation && partial != NULL) {
+        return partial;
+    }
     bool is_plain = view->is_request && view->status.state == REQUEST_FILED &&
                     !view->status.is_assigned && view->status.passed == PASSED_NO &&
                     !told->is_answered && !told->is_reworded;
@@ -476,7 +485,10 @@ enum route_next ticket_write_page(struct ticket_work *work, int status)
         put_receipt(work);
     }
     ticket_put_description(work, told);
-    ticket_put_seen(work, find_untold(work));
+    /* An offered place needs her answer, which also shows that she has read the page. */
+    if (!ticket_describe_move(&work->reading, OP_ACCEPT).is_offered) {
+        ticket_put_seen(work, find_untold(work));
+    }
     if (has_code && visit->is_on) {
         ticket_put_actions(work);
         public_add_script(visit, public_folds_js);

@@ -5,7 +5,6 @@
 #include "core/content/catalogue/presence.h"
 #include "core/domain/agreed_visit.h"
 #include "core/i18n/booking_words.h"
-#include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/common.h"
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/intake.h"
@@ -18,6 +17,7 @@
 #include "core/staff/standing.h"
 #include "features/emergency/life.h"
 #include "features/requests/photos.h"
+#include "features/tickets/date_tally.h"
 #include "hub/form/told.h"
 #include "hub/public/ticket/parts.h"
 
@@ -247,13 +247,11 @@ void ticket_put_dates(struct ticket_work *work)
     if (ticket->dates_n < 2) {
         return;
     }
-    size_t held = 0;
-    for (size_t i = 0; i < ticket->dates_n; i++) {
-        held += !booking_is_cancelled(booking_status_of(ticket->dates[i].state));
-    }
-    const char *title = held == ticket->dates_n
-                            ? html_say(html, MSG_DATES_COUNT, held)
-                            : html_say(html, MSG_PHONES_DATES_LEFT, held, ticket->dates_n - held);
+    struct date_tally tally = date_tally_count(ticket->dates, ticket->dates_n, html->now);
+    size_t cancelled = ticket->dates_n - (size_t)tally.held;
+    const char *title = cancelled == 0 || tally.waiting > 0
+                            ? date_tally_say_count(tally, html->lang, html->arena)
+                            : html_say(html, MSG_PHONES_DATES_LEFT, tally.held, cancelled);
     html_card_begin(html, (struct web_card){.title = title});
     html_write(html, "<ul class=\"rows\">\n");
     for (size_t i = 0; i < ticket->dates_n; i++) {

@@ -53,8 +53,9 @@ bool ticket_take_number(struct ticket_work *work, struct intent *intent, enum ro
                 ? ticket_write_page(work, confirm_has_error(&work->confirm) ? BAD_FORM : SHOWN)
                 : ROUTE_ANSWERS;
     return step == CONFIRM_PASSED &&
-           public_allow_entry(visit, visit->station->id, (struct public_use){.key = ""},
-                              intent->person.phone);
+           public_allow_entry(
+               visit, visit->station->id, (struct public_use){.key = ""},
+               (struct public_entry){false, work->ticket.view.programme, intent->person.phone});
 }
 
 void ticket_put_number(struct ticket_work *work)

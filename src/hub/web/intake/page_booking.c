@@ -8,7 +8,9 @@
 #include "core/i18n/msg/timetable.h"
 #include "core/staff/member.h"
 #include "core/store/records/query.h"
+#include "features/booking/double.h"
 #include "features/booking/slip_dates.h"
+#include "features/tickets/date_tally.h"
 #include "hub/form/losses.h"
 #include "hub/form/told.h"
 #include "hub/web/frame.h"
@@ -16,6 +18,7 @@
 #include "hub/web/intake/intake.h"
 #include "lib/db/db.h"
 #include "service/public/short_code.h"
+#include "service/staff_api/participants.h"
 #include "service/staff_api/session_offers.h"
 
 /* ---- what can be booked ---- */
@@ -122,6 +125,20 @@ static bool find_booking(struct turn *turn, struct ticket_view *out)
     return is_found;
 }
 
+static void put_heading(struct turn *turn, struct html *html, const struct ticket_view *view)
+{
+    struct slip_date dates[BOOKING_DATES_MAX];
+    size_t n = query_dates(turn->store, view->ticket, dates);
+    const char *missed = turn_query(turn, "missed");
+    const char *partial = date_tally_say_result(date_tally_count(dates, n, html->now),
+                                                missed != NULL && missed[0] != '\0', html->lang);
+    enum booking_status status =
+        booking_status_at(view->state, view->is_offered, view->ends_at, html->now);
+    html_write(html, "<h2 class=\"%s\">%s</h2>",
+               partial == NULL && booking_has_place(status) ? "notice good" : "notice warn",
+               partial != NULL ? partial : booking_say_to_staff(html->lang, status));
+}
+
 /* Returns whether the slip has several dates. */
 static bool put_dates(struct html *html, const struct ticket_view *view)
 {
@@ -169,12 +186,13 @@ enum counter_next intake_show_booked(struct turn *turn)
     }
     const struct series *series = catalogue_find_bookable(intake.catalogue, view.programme);
     intake_begin_page(&intake, true);
-    enum booking_status status =
-        booking_status_at(view.state, view.is_offered, view.ends_at, html->now);
     html_card_begin(html, (struct web_card){.classes = "booked"});
-    html_write(html, "<div class=\"body stack\"><h2 class=\"%s\">%s</h2>",
-               booking_has_place(status) ? "notice good" : "notice warn",
-               booking_say_to_staff(html->lang, status));
+    html_write(html, "<div class=\"body stack\">");
+    put_heading(turn, html, &view);
+    if (series != NULL && series->is_confidential && participants_may_read(&turn->member, series) &&
+        booking_is_double(turn->store, view.ticket)) {
+        html_notice(html, "warn", html_say(html, MSG_LIMIT_DOUBLE));
+    }
     bool has_lost_turn = losses_put(html, &view, turn_query(turn, "wanted"),
                                     turn_query(turn, "missed"), MSG_TURN_GONE_STAFF);
     html_write(html, "<dl class=\"facts\">");

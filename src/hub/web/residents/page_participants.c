@@ -351,7 +351,9 @@ static struct markup markup_who(struct html *html, const struct listed_session *
                           who, one->ticket, html_say(html, MSG_DETAILS_ADD));
     }
     return html_format(
-        html, "%s%s%s", who,
+        html, "%s%s%s%s", who,
+        html_some(html, "<br><small class=\"on-screen\"><b>%s</b></small>",
+                  one->is_double ? html_say(html, MSG_LIMIT_DOUBLE) : NULL),
         html_some(
             html, " <small>%s</small>",
             markup_typed(html, one->collectors[0] != '\0'

@@ -183,6 +183,14 @@ static void column_party(const struct canvas *canvas, struct column *column)
     column_put(column, input_stepper, &stepper);
 }
 
+/* The line above it counts people, but a rank counts parties. */
+static const char *say_rank(const struct canvas *canvas, const struct booking_facts *facts)
+{
+    bool has_parties = facts->waiting_seats > facts->waiting_parties;
+    return TF(canvas, has_parties ? MSG_SESSION_RANK_OF_PARTIES : MSG_SESSION_RANK,
+              TN(canvas, facts->waiting_parties + 1));
+}
+
 /* The first page shows the question even in large type. The places may be on later pages. */
 static void column_seats(const struct canvas *canvas, struct column *column)
 {
@@ -200,8 +208,7 @@ static void column_seats(const struct canvas *canvas, struct column *column)
         column_offline(column, T(canvas, MSG_SESSION_NOTED), T(canvas, MSG_SESSION_NOTED_HINT));
     } else if (info->mark == SESSION_WAITING) {
         column_banner(column, &(struct banner){TONE_YELLOW, "users", session_words(canvas, info),
-                                               TF(canvas, MSG_SESSION_RANK,
-                                                  TN(canvas, info->facts.waiting_parties + 1))});
+                                               say_rank(canvas, &info->facts)});
     } else if (!turns_put(canvas, column) && !session_is_whole(info)) {
         column_places(canvas, column);
     }

@@ -2,10 +2,10 @@
 #include "kiosk/screens/lending/lending.h"
 
 #include "base/str.h"
-#include "core/i18n/msg/common.h"
 #include "core/i18n/msg/kiosk.h"
 #include "core/i18n/msg/lending.h"
 #include "features/lending/content.h"
+#include "kiosk/layout/written.h"
 
 struct outcome {
     enum msg title, line;
@@ -47,10 +47,25 @@ static enum msg pick_return_hint(const struct app *app)
     return is_anywhere ? MSG_LEND_POINT_ANYWHERE : MSG_LEND_POINT_HERE;
 }
 
+/* Anybody can type a phone number, so the words of these reasons say nothing about its loans. */
+static void put_objection(const struct canvas *canvas, struct column *column, enum reason reason)
+{
+    if (reason != REASON_OVERDUE && reason != REASON_PAUSED) {
+        return;
+    }
+    const char *words = text_word(canvas->lang, "reason", reason_word(reason));
+    column_banner(column, &(struct banner){TONE_YELLOW, "info", words, NULL});
+    if (written_find_desk(canvas->app) == DESK_EMPTY) {
+        struct banner desk = written_tell_desk(canvas);
+        column_banner(column, &desk);
+    }
+}
+
 static void put_due(const struct canvas *canvas, struct column *column)
 {
     const struct verdict *verdict = &canvas->app->visit.submission.answer.verdict;
     const struct lendable *lendable = lendable_of(canvas->app);
+    put_objection(canvas, column, verdict->reason);
     /* Without a clock nobody can name the hour. */
     bool is_timed = verdict->code == VERDICT_ACCEPTED && verdict->due_at != 0;
     if (is_timed || lendable) {
@@ -60,14 +75,6 @@ static void put_due(const struct canvas *canvas, struct column *column)
                                         .value = is_timed ? thing_due(canvas, verdict->due_at)
                                                           : thing_term(canvas, lendable),
                                         .type = TYPE_TITLE});
-    }
-    if (verdict->reason == REASON_OVERDUE || verdict->reason == REASON_PAUSED) {
-        const char *when = text_day(canvas->arena, canvas->lang, verdict->until);
-        column_banner(column, &(struct banner){TONE_YELLOW, "info",
-                                               verdict->reason == REASON_PAUSED
-                                                   ? TF(canvas, MSG_REASON_PAUSED, when)
-                                                   : TF(canvas, MSG_REASON_OVERDUE, when),
-                                               NULL});
     }
     const struct station *station =
         catalogue_find_station(canvas->app->setup.catalogue, canvas->app->setup.station);

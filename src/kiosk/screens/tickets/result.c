@@ -104,7 +104,8 @@ static void put_other_turn(const struct canvas *canvas, struct column *column)
 {
     const struct submission *submission = &canvas->app->visit.submission;
     instant chosen = submission->intent.book.extras.turn_at;
-    if (chosen == 0 || submission->turn_at == 0 || submission->turn_at == chosen ||
+    bool was_given = submission->answer.verdict.turn_at == chosen;
+    if (chosen == 0 || was_given || submission->turn_at == 0 || submission->turn_at == chosen ||
         submission->starts_at != submission->intent.book.starts_at) {
         return;
     }

@@ -1,0 +1,21 @@
+/* Sums up a slip with several dates, so that no page calls it booked while one of them waits. */
+#ifndef FEATURES_TICKETS_DATE_TALLY_H
+#define FEATURES_TICKETS_DATE_TALLY_H
+
+#include "core/i18n/text.h"
+#include "core/store/records/query.h"
+
+struct date_tally {
+    int32_t held;    /* all dates that are not cancelled */
+    int32_t booked;  /* those of them that have a place */
+    int32_t waiting; /* those that still wait for one */
+};
+
+struct date_tally date_tally_count(const struct slip_date *dates, size_t n, instant now);
+/* Returns the heading for a new slip of which only some dates have a place, or else NULL.
+ * `has_refused` says that she has asked for further dates, which were refused. */
+const char *date_tally_say_result(struct date_tally tally, bool has_refused, enum lang lang);
+/* Says how many dates there are, and how many of them wait. */
+const char *date_tally_say_count(struct date_tally tally, enum lang lang, struct arena *arena);
+
+#endif
