@@ -1,7 +1,10 @@
 """Turns the styles and scripts of the residents' pages into C strings: files.py FOLDER FILE…
 
 The file NAME.css becomes public_NAME_css. These texts are sent inside every page that uses them, so
-comments that begin a line are left out, and so is indentation."""
+comments that begin a line are left out, and so is indentation. A script also gets
+public_NAME_js_sha256, by which a page's policy can allow it."""
+import base64
+import hashlib
 import pathlib
 import re
 import sys
@@ -26,6 +29,10 @@ def main(folder: pathlib.Path, paths: list[pathlib.Path]) -> None:
         header += "extern const char %s[];\n" % name
         characters = ",".join("'\\x%02x'" % byte for byte in data)
         source += "const char %s[] = {%s};\n" % (name, characters)
+        if path.suffix == ".js":
+            digest = base64.b64encode(hashlib.sha256(data[:-1]).digest()).decode()
+            header += "extern const char %s_sha256[];\n" % name
+            source += 'const char %s_sha256[] = "%s";\n' % (name, digest)
     write_if_changed(folder / "files.h", header)
     (folder / "files.c").write_text(source)
 

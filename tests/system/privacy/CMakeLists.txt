@@ -25,7 +25,8 @@ set_tests_properties(privacy_next_user PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZH
 yizhan_test_seconds(25 privacy_next_user)
 yizhan_long_tests(privacy_next_user)
 yizhan_sample(privacy_next_user rest_stop
-  an_ordinary_draft_survives_a_reload)
+  an_ordinary_draft_survives_a_reload back_and_forward_show_nothing_that_is_forgotten
+  a_confidential_ticket_leaves_no_trace)
 
 add_test(NAME privacy_phone_readers COMMAND ${Python3_EXECUTABLE} -B test_phone_readers.py
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})

@@ -127,6 +127,9 @@ class PhoneReadersTest(StationTest):
         self.assertIn(PHONE, self.read_storage())
         self.open("/S/demo/mine")
         browser.click(".forget")
+        browser.wait_for("#kept-question .danger:enabled")
+        self.look("question")
+        browser.click("#kept-question .danger")
         self.look("forgotten")
         self.assertNotIn("yizhan.", self.read_storage())
 

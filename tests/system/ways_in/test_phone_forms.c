@@ -185,8 +185,9 @@ static void check_keeping(const struct request_kind *kind)
     phone.now = 0;
     phone_get(&phone, TEXT("/T/%s", code != NULL ? code : ""));
     CHECK(phone.status == 200 && phone_shows(&phone, "id=\"code\""));
-    CHECK(phone_shows(&phone, "localStorage") !=
+    CHECK(phone_shows(&phone, "id=\"keep\"") !=
           request_is_discreet(world.app.setup.catalogue, kind));
+    CHECK(phone_shows(&phone, "id=\"remove\""));
 }
 
 static void compare(const struct request_kind *kind)

@@ -35,18 +35,17 @@ for (const consent of document.querySelectorAll("[data-consent-for]")) {
 }
 
 /* Back shows a form as it was left, which helps after a lost signal. It is emptied if the hub has
-   received a form since, if she has pressed "Forget", or if its words were secret (crisis.js).
+   received a form since, if she has pressed "Forget" on its page, or if its words were secret (crisis.js).
 
    Reload gives a form a new nonce, and so does Back if the browser has dropped its copy of the page.
    The entry in the browser's history keeps the first one, so sending the same answers again leads
    to the same ticket. Reports have a draft for that. */
 for (const form of document.querySelectorAll("form.ask")) {
   const nonce = form.elements.nonce;
-  let isFirstShow = !history.state || performance.getEntriesByType("navigation")[0]?.type === "navigate";
+  let isFirstShow = history.state?.stamp === undefined || performance.getEntriesByType("navigation")[0]?.type === "navigate";
   let stamp = isFirstShow ? keptHere.stamp() : history.state.stamp;
   if (!form.matches(".report")) nonce.value = history.state?.nonce ?? nonce.value;
-  /* This also stops Back from posting a form with mistakes again, which would show its answers. */
-  const note = () => history.replaceState({nonce: nonce.value, stamp: form.dataset.isSecret ? null : stamp}, "", location.href);
+  const note = () => history.replaceState({...history.state, nonce: nonce.value, stamp: form.dataset.isSecret ? null : stamp}, "", location.href);
   const emptyIfStale = () => {
     if (stamp === keptHere.stamp()) return;
     const address = new URL(location);

@@ -249,11 +249,11 @@ void public_frame_begin(struct html *html, const struct public_head *head,
                "<!doctype html>\n<html lang=\"%s\"><head><meta charset=\"utf-8\">"
                "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">"
                "<meta name=\"robots\" content=\"noindex\"><meta name=\"referrer\" content=\"%s\">"
-               "%s<title>%s · %s</title><style>%s%s%s</style></head>\n<body%a>",
+               "%s<title>%s · %s</title><style>%s%s%s</style>%s</head>\n<body%a>",
                tag_language(html->lang), banner->is_sealed ? "no-referrer" : "same-origin",
                banner->is_sealed ? MARKUP("") : MARKUP("<link rel=\"icon\" href=\"data:,\">"),
                head->title, banner->name, markup_trust(public_frame_css), markup_trust(head->css),
-               markup_trust(banner->colours),
+               markup_trust(banner->colours), banner->first_script,
                html_attribute(html, "class", head->is_docked ? "docked" : NULL));
     html_write(html, "<div class=\"old-browser\">%s</div>", html_say(html, MSG_PHONES_OLD_BROWSER));
     html_write(html,
@@ -299,6 +299,14 @@ void public_page_begin(struct public_visit *visit, const struct public_head *hea
     if (visit->station != NULL && html->store != NULL) {
         add_look(visit, &banner);
     }
+    visit->is_stamped = head->is_personal || head->home != NULL;
+    if (visit->is_stamped) {
+        const char *home = public_find_home(visit);
+        banner.first_script = html_format(
+            html, "<script%a>%s</script>",
+            html_attribute(html, "data-home", home != NULL ? public_link(visit, home) : NULL),
+            markup_trust(public_history_js));
+    }
     visit->script = head->script;
     (void)html_cut(html, 0);
     public_frame_begin(html, head, &banner);
@@ -308,6 +316,9 @@ enum route_next public_page_end(struct public_visit *visit, int status)
 {
     struct html *html = &visit->html;
     html_write(html, "</main>");
+    const char *allowed = visit->is_stamped
+                              ? arena_printf(html->arena, " 'sha256-%s'", public_history_js_sha256)
+                              : "";
     const char *policy = POLICY;
     if (visit->script != NULL || visit->has_photo_field) {
         char nonce[PUBLIC_NONCE_SIZE];
@@ -322,7 +333,10 @@ enum route_next public_page_end(struct public_visit *visit, int status)
                        markup_trust(visit->script));
         }
         (void)snprintf(visit->policy, sizeof visit->policy,
-                       POLICY "; connect-src 'self'; script-src 'nonce-%s'", nonce);
+                       POLICY "; connect-src 'self'; script-src 'nonce-%s'%s", nonce, allowed);
+        policy = visit->policy;
+    } else if (visit->is_stamped) {
+        (void)snprintf(visit->policy, sizeof visit->policy, POLICY "; script-src%s", allowed);
         policy = visit->policy;
     }
     (void)route_answer(visit->call, status, "text/html; charset=utf-8", html_end(html));

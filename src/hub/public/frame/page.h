@@ -19,6 +19,9 @@ struct public_head {
     const char *css;             /* further styles, or NULL */
     const char *script; /* runs at the page's end, or NULL; the page must work without it */
     bool is_docked;     /* The page has a .dock at the bottom. */
+    /* Back and Forward do not show the page again once the phone has forgotten (history.js). Every
+     * page with a `home` is treated so too. */
+    bool is_personal;
 };
 
 /* The first line of the header. */
@@ -26,9 +29,10 @@ struct public_banner {
     const char *name, *icon;
     const char *home, *other_language; /* addresses; either may be NULL */
     const char *classes;               /* of the header, or NULL */
-    bool is_sealed;      /* The page sends no referrer, and its policy allows no picture. */
-    const char *logo;    /* its address, or NULL for the icon */
-    const char *colours; /* CSS, or NULL */
+    bool is_sealed;             /* The page sends no referrer, and its policy allows no picture. */
+    const char *logo;           /* its address, or NULL for the icon */
+    const char *colours;        /* CSS, or NULL */
+    struct markup first_script; /* a whole element, which runs before the body is read */
 };
 
 #define PUBLIC_PICTURE_WORD "picture"

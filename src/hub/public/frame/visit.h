@@ -21,7 +21,7 @@
 #include "hub/route/route.h"
 #include "service/intent/outside.h"
 
-enum { PUBLIC_POLICY_SIZE = 256 };
+enum { PUBLIC_POLICY_SIZE = 320 };
 /* A form's script posts to /S/STATION/ and this word. That must not use up the limit of forms. */
 #define PUBLIC_CHECK_WORD "text.check"
 
@@ -64,6 +64,7 @@ struct public_visit {
     bool lacks_photos;  /* The form had photos that the hub did not take. */
     bool holds_answers; /* Only this page has them, so it has no link to the other language. */
     char policy[PUBLIC_POLICY_SIZE];
+    bool is_stamped; /* The page has history.js. */
 };
 
 #define PUBLIC_ROUTE(its_steps, work_type, its_body_max)                                           \

@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "core/i18n/msg/phone.h"
 #include "hub/public/files.h"
@@ -14,16 +15,16 @@ static struct markup make_button(struct html *html, const char *classes, enum ms
                                                    .more = ATTRIBUTES(" type=\"button\"")});
 }
 
-static void put_forget(struct html *html)
+static void add_storage_script(struct public_visit *visit)
 {
-    html_write(html, "<li><span class=\"grow\">%s</span>%s</li>",
-               html_say(html, MSG_KEPT_FORGET_LINE),
-               make_button(html, "little forget", MSG_KEPT_FORGET));
+    if (visit->script == NULL || strstr(visit->script, public_kept_js) == NULL) {
+        public_add_script(visit, public_kept_js);
+    }
 }
 
 void kept_note_arrival(struct public_visit *visit)
 {
-    public_add_script(visit, public_kept_js);
+    add_storage_script(visit);
     public_add_script(visit, "keptHere.arrive();\n");
 }
 
@@ -41,10 +42,26 @@ void kept_put_offer(struct public_visit *visit, const struct kept_ticket *ticket
     html_write(html, "<li><span class=\"grow\">%s</span>%s</li>", html_say(html, MSG_KEPT_ASK),
                make_button(html, "little keep", MSG_KEPT_KEEP));
     html_write(html, "<li tabindex=\"-1\">%s</li>", html_say(html, MSG_KEPT_DONE));
-    put_forget(html);
     html_write(html, "</ul></div>\n");
-    public_add_script(visit, public_kept_js);
+    add_storage_script(visit);
     public_add_script(visit, public_kept_offer_js);
+}
+
+void kept_put_removal(struct public_visit *visit, const char *number, struct markup code)
+{
+    struct html *html = &visit->html;
+    html_write(html,
+               "<details class=\"card fold\" id=\"remove\" hidden data-number=\"%s\">"
+               "<summary>%s<b class=\"grow\">%s</b>%s</summary>",
+               number, markup_icon(html, "trash"), html_say(html, MSG_KEPT_REMOVE),
+               markup_icon_as(html, "down", "i caret"));
+    html_write(html,
+               "<div class=\"body stack close\"><p>%s</p><div class=\"stack close centre\">%s</div>"
+               "<p class=\"small\">%s</p>%s</div></details>\n",
+               html_say(html, MSG_KEPT_REMOVE_LINE), code, html_say(html, MSG_KEPT_BACK),
+               make_button(html, "danger full", MSG_KEPT_REMOVE_DO));
+    add_storage_script(visit);
+    public_add_script(visit, public_kept_remove_js);
 }
 
 enum route_next kept_send_row(struct public_visit *visit, const struct kept_ticket *ticket,
@@ -54,6 +71,9 @@ enum route_next kept_send_row(struct public_visit *visit, const struct kept_tick
                       ? json_object()
                       : json_pack("{s:s, s:I, s:s, s:s}", "title", ticket->title, "rank",
                                   (json_int_t)ticket->rank, "date", date, "state", state);
+    if (ticket != NULL && !markup_is_empty(ticket->code)) {
+        json_object_set_new(row, "code", json_string(ticket->code.html));
+    }
     char *text = json_dumps(row, JSON_COMPACT);
     const char *body = arena_printf(visit->html.arena, "%s", text != NULL ? text : "{}");
     free(text);
@@ -75,8 +95,23 @@ void kept_put_some(struct public_visit *visit, int most, const char *all)
         "<ul class=\"rows\"></ul><template><li><span class=\"grow\"><a class=\"open\"></a>"
         "<small></small><b class=\"state\"></b></span>%s</li></template></div>\n",
         most, html_say(html, MSG_KEPT_TITLE), more, markup_icon_as(html, "next", "i caret"));
-    public_add_script(visit, public_kept_js);
+    add_storage_script(visit);
     public_add_script(visit, public_kept_list_js);
+}
+
+static void put_question(struct html *html)
+{
+    html_write(html,
+               "<div class=\"card\" id=\"kept-question\" hidden><div class=\"body stack close\">"
+               "<h2 tabindex=\"-1\">%s</h2><p>%s</p></div><ul class=\"rows\"></ul>",
+               html_say(html, MSG_KEPT_FORGET_ASK), html_say(html, MSG_KEPT_FORGET_CODES));
+    html_write(html,
+               "<template><li><span class=\"grow\"><b></b><small></small></span>"
+               "<div class=\"kept-code\"></div><p class=\"error\" hidden>%s</p>%s</li></template>",
+               html_say(html, MSG_KEPT_NO_CODE), make_button(html, "little", MSG_KEPT_REMOVE_ONE));
+    html_write(html, "<div class=\"body stack close\"><p class=\"small\">%s</p>%s%s</div></div>\n",
+               html_say(html, MSG_KEPT_BACK), make_button(html, "danger full", MSG_KEPT_FORGET_DO),
+               make_button(html, "full stay", MSG_KEPT_STAY));
 }
 
 void kept_put_all(struct public_visit *visit)
@@ -88,7 +123,13 @@ void kept_put_all(struct public_visit *visit)
                "<div class=\"card\" id=\"kept-all\" hidden><ul class=\"rows\" aria-live=\"polite\">"
                "<li id=\"kept-contact\"><span class=\"grow\"><b>%s</b><small></small></span></li>",
                html_say(html, MSG_KEPT_CONTACT));
-    put_forget(html);
-    html_write(html, "<li id=\"kept-gone\" hidden>%s</li></ul></div><p class=\"small\">%s</p>\n",
-               html_say(html, MSG_KEPT_GONE), html_say(html, MSG_KEPT_HINT, (int64_t)KEPT_DAYS));
+    html_write(html, "<li><span class=\"grow\">%s</span>%s</li>",
+               html_say(html, MSG_KEPT_FORGET_LINE),
+               make_button(html, "little forget", MSG_KEPT_FORGET));
+    html_write(html, "<li id=\"kept-gone\" tabindex=\"-1\" hidden>%s</li></ul></div>\n",
+               html_say(html, MSG_KEPT_GONE));
+    put_question(html);
+    html_write(html, "<p class=\"small\">%s</p>\n",
+               html_say(html, MSG_KEPT_HINT, (int64_t)KEPT_DAYS));
+    public_add_script(visit, public_kept_forget_js);
 }

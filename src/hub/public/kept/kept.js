@@ -1,6 +1,5 @@
-/* What the browser keeps of a resident: tickets' links, her name and number, and drafts (kept.h).
-   A page may include this script twice. */
-window.keptHere = window.keptHere || (() => {
+/* What the browser keeps of a resident: tickets' links, her name and number, and drafts (kept.h). */
+window.keptHere = (() => {
   const TICKETS = "yizhan.tickets", CONTACT = "yizhan.contact", SENT = "yizhan.sent", PERSON = "yizhan.person", STAMP = "stamp";
   const write = all => all.length ? localStorage.setItem(TICKETS, JSON.stringify(all)) : localStorage.removeItem(TICKETS);
   /* A ticket names its person only for as long as she has the phone remember names. */
@@ -12,8 +11,10 @@ window.keptHere = window.keptHere || (() => {
       return [];
     }
   };
+  const sorted = () => read().sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0) || b.keptAt - a.keptAt);
   /* Answers in the history and in other tabs cannot be deleted from here. They carry this stamp,
-     and their form drops them once it has changed. Without storage it is never the same. */
+     and their form drops them once it has changed. Without storage it is never the same. Whole
+     pages carry its first half (frame/history.js). */
   const stamp = () => {
     try {
       return [localStorage.getItem(STAMP), sessionStorage.getItem(STAMP)].join();
@@ -28,14 +29,19 @@ window.keptHere = window.keptHere || (() => {
     storage.setItem(STAMP, Math.random());
   };
   const forget = () => [sessionStorage, localStorage].forEach(clear);
+  const remove = number => {
+    write(read().filter(one => one.number !== number));
+    clear(sessionStorage);
+    localStorage.setItem(STAMP, Math.random());
+  };
   /* The hub has this tab's form. A forwarded link leads to the same page, but its tab has sent none. */
   const arrive = () => {
     try {
-      history.replaceState(null, "", location.href); /* Back must not post the form again. */
       keptHere.sentAt = sessionStorage.getItem(SENT);
       keptHere.person = sessionStorage.getItem(PERSON);
       if (keptHere.sentAt) clear(sessionStorage);
     } catch { /* The browser has no storage. */ }
   };
-  return {CONTACT, SENT, PERSON, read, write, stamp, forget, arrive};
+  const requireStorage = () => localStorage.getItem(STAMP);
+  return {CONTACT, SENT, PERSON, requireStorage, read, sorted, write, stamp, forget, remove, arrive};
 })();

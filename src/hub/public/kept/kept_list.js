@@ -1,12 +1,11 @@
 /* Lists the kept tickets, and the name and number that the forms remember. */
 try {
-  const {CONTACT, read, write, forget} = keptHere;
+  const {CONTACT, read, sorted, write} = keptHere;
   const find = id => document.getElementById(id);
   write(read());
 
   const list = find("kept"), card = find("kept-all"), isEnglish = document.documentElement.lang === "en";
   const fresh = new Map(); /* what the hub has just said of each ticket */
-  const sorted = () => read().sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0) || b.keptAt - a.keptAt);
   const showList = () => {
     const all = sorted().slice(0, Number(list.dataset.most) || undefined);
     const rows = list.querySelector("ul");
@@ -53,9 +52,5 @@ try {
   /* Back shows the page as it was left, and so does a tab that was left open for a day. */
   addEventListener("pageshow", refresh);
   document.addEventListener("visibilitychange", () => document.hidden || refresh());
-
-  if (card) {
-    card.querySelector("button").onclick = () => { forget(); showList(); find("kept-gone").hidden = false; };
-    card.hidden = false;
-  }
+  addEventListener("storage", showList);
 } catch { /* Without storage, the parts stay hidden. */ }

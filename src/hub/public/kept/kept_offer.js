@@ -1,23 +1,20 @@
-/* Keeps the ticket of this page, or forgets everything. */
+/* Keeps the ticket of this page. */
 try {
-  const {CONTACT, read, write, forget, sentAt, person} = keptHere, SENT_MS = 10 * 60 * 1000;
+  const {read, write, sentAt, person} = keptHere, SENT_MS = 10 * 60 * 1000;
   const offer = document.getElementById("keep");
-  const {number, title, rank, keptS} = offer.dataset, [asking, keeping, forgetting] = offer.querySelectorAll("li");
+  const {number, title, rank, keptS} = offer.dataset, [asking, keeping] = offer.querySelectorAll("li");
   const own = () => read().find(one => one.number === number), others = () => read().filter(one => one.number !== number);
   const keep = () => write([...others(), {
     number, title, rank: Number(rank), ticketPath: location.pathname, keptAt: own()?.keptAt ?? Date.now(),
     person: own() ? own().person : person, keepUntil: Date.now() + keptS * 1000}]);
-  const show = () => {
-    keeping.hidden = !(asking.hidden = Boolean(own()));
-    forgetting.hidden = !read().length && !localStorage.getItem(CONTACT);
-  };
+  const show = () => keeping.hidden = !(asking.hidden = Boolean(own()));
   const isSecret = "secret" in offer.dataset;
   /* After Back or Reload, a secret ticket is there only because she has pressed the button. */
   if (isSecret && performance.getEntriesByType("navigation")[0]?.type === "navigate") write(others());
   if (own() || (!isSecret && "new" in offer.dataset && Date.now() - sentAt < SENT_MS)) keep();
   asking.querySelector("button").onclick = () => { keep(); show(); keeping.focus(); };
-  forgetting.querySelector("button").onclick = () => { forget(); show(); asking.querySelector("button").focus(); };
   addEventListener("pageshow", show);
+  keptHere.requireStorage();
   show();
   offer.hidden = false;
 } catch { /* Without storage, the parts stay hidden. */ }

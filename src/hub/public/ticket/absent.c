@@ -12,7 +12,8 @@ enum { SHOWN = 200, NOT_FOUND = 404, REFUSED = 409, GONE = 410 };
 static void begin_page(struct public_visit *visit, enum msg title, const char *hint)
 {
     struct html *html = &visit->html;
-    public_page_begin(visit, &(struct public_head){.title = text_get(html->lang, title)});
+    public_page_begin(visit, &(struct public_head){.title = text_get(html->lang, title),
+                                                   .is_personal = title != MSG_PAGE_UNKNOWN});
     html_write(html, "<div class=\"card\"><div class=\"body stack\"><p>%s</p></div></div>\n", hint);
 }
 

@@ -143,15 +143,22 @@ static void put_news(struct ticket_work *work)
     }
 }
 
+static struct markup make_short_code(struct ticket_work *work)
+{
+    struct html *html = &work->visit.html;
+    char code[NUMBER_SHORT_SIZE];
+    slip_code_write_for_token(html->store, (struct slip_keys){.hub = work->visit.call->host->keys},
+                              work->ticket.number, work->ticket.token, code);
+    return html_some(html, "<b>%s</b>", short_code_say(html->arena, html->lang, code));
+}
+
 static struct markup make_code(struct ticket_work *work)
 {
     struct html *html = &work->visit.html;
-    char qr[QR_TEXT_MAX + 1], code[NUMBER_SHORT_SIZE];
+    char qr[QR_TEXT_MAX + 1];
     token_qr_text(html->store, work->ticket.number, work->ticket.token, qr);
-    slip_code_write_for_token(html->store, (struct slip_keys){.hub = work->visit.call->host->keys},
-                              work->ticket.number, work->ticket.token, code);
     return html_format(html, "%s%s", markup_code(html, qr, html_say(html, MSG_PHONES_CODE)),
-                       html_some(html, "<b>%s</b>", short_code_say(html->arena, html->lang, code)));
+                       make_short_code(work));
 }
 
 static bool is_held(const char *state)
@@ -376,8 +383,13 @@ enum route_next ticket_send_row(struct ticket_work *work)
         return kept_send_row(&work->visit, NULL, NULL, NULL);
     }
     const struct html *html = &work->visit.html;
-    const struct kept_ticket kept = describe_kept(work);
+    struct kept_ticket kept = describe_kept(work);
     const struct slip_date *other = find_other_date(work);
+    bool is_open = public_ticket_is_open(&work->ticket, html->now) || needs_holder(work) ||
+                   (other != NULL && other->ends_at > html->now);
+    if (is_open && str_equal(route_query(work->visit.call, "row"), "code")) {
+        kept.code = make_code(work);
+    }
     const char *state = other != NULL
                             ? booking_say(html->lang, booking_status_at(other->state, false,
                                                                         other->ends_at, html->now))
@@ -394,6 +406,10 @@ enum route_next ticket_send_row(struct ticket_work *work)
             html->arena, "%s · %s", date,
             html_say(html, MSG_PAGE_SEATS_N,
                      (int64_t)(other != NULL ? other->seats : work->ticket.view.seats)));
+    }
+    if (!text_is_empty(work->ticket.posting_words)) {
+        date = arena_printf(html->arena, "%s · %s", text_in(work->ticket.posting_words, html->lang),
+                            date);
     }
     return kept_send_row(&work->visit, &kept, date, state);
 }
@@ -470,7 +486,8 @@ enum route_next ticket_write_page(struct ticket_work *work, int status)
                                                    .subtitle_html = make_subtitle(work),
                                                    .home = public_find_home(visit),
                                                    .css = css,
-                                                   .script = script});
+                                                   .script = script,
+                                                   .is_personal = true});
     html_write(html, "%s", help);
     if (work->is_confirmation && work->ticket.view.is_request) {
         ticket_put_warnings(work);
@@ -507,6 +524,9 @@ enum route_next ticket_write_page(struct ticket_work *work, int status)
     ticket_put_history(work, told);
     if (has_code && !is_code_first) {
         put_code(work, told);
+    }
+    if (has_code) {
+        kept_put_removal(visit, work->ticket.number, make_short_code(work));
     }
     public_put_home(visit);
     public_put_contact(visit);

@@ -1,0 +1,34 @@
+/* A page cannot delete entries of the browser's history. So each entry carries the stamp that the
+   browser had when it was made, and forgetting changes that stamp (kept/kept.js). An older entry
+   gives way to the station's home, before its body is read. A link or QR code makes a new entry. */
+{
+  const home = document.currentScript.dataset.home;
+  const read = () => {
+    try {
+      return localStorage.getItem("stamp");
+    } catch {
+      return null;
+    }
+  };
+  const isReturn = performance.getEntriesByType("navigation")[0]?.type === "back_forward";
+  let stamp = history.state?.entryStamp;
+  if (stamp === undefined) stamp = isReturn ? null : read();
+  /* This also stops Back from posting a form again. */
+  const note = () => history.replaceState({...history.state, entryStamp: stamp}, "", location.href);
+  let isLeaving = false;
+  /* A browser that has cleared its storage by itself has no stamp, and she has forgotten nothing. */
+  const leaveIfForgotten = () => {
+    if (isLeaving || read() === null || read() === stamp) return;
+    isLeaving = true;
+    stop();
+    document.documentElement.hidden = true;
+    history.replaceState(null, "", home);
+    location.replace(home ? location.href : "about:blank");
+  };
+  note();
+  leaveIfForgotten();
+  addEventListener("hashchange", note);
+  for (const name of ["pageshow", "storage", "visibilitychange"]) addEventListener(name, leaveIfForgotten);
+  /* The list on which she has forgotten something stays. */
+  window.keepEntry = () => { stamp = read(); note(); };
+}
