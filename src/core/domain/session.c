@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/domain/deadline.h"
 
 enum { DATE_LEN = 10, SLOT_LEN = 4 };
 
@@ -137,5 +138,6 @@ instant session_opens_at(const struct bookable *bookable, instant starts_at)
 
 instant session_closes_at(const struct bookable *bookable, instant starts_at)
 {
-    return starts_at - (instant)bookable->closes_minutes * MINUTE_S;
+    return starts_at -
+           (instant)deadline_find_minutes(bookable, second_of_instant(starts_at)) * MINUTE_S;
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/rhythm_words.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/content/diff/copy.h"
 #include "core/content/export/export.h"
@@ -667,6 +668,35 @@ static void test_a_deadline_keeps_its_time_of_day(void)
     end(&scene);
 }
 
+/* The tea begins at 14:30, and one session is moved to 10:00 on the next day. */
+static void test_a_moved_session_keeps_the_deadlines_hour(void)
+{
+    static const struct {
+        const char *edit, *closes, *words;
+    } cases[] = {
+        {"[['series','rider-tea','closes_minutes',1290]]", "2026-12-02 17:00", "17:00"},
+        {"[['series','rider-tea','closes_minutes',2730]]", "2026-12-01 17:00", "17:00"},
+        {"[['series','rider-tea','closes_minutes',390]]", "2026-12-03 08:00", "8:00"},
+        /* 14:00 would be after the start. */
+        {"[['series','rider-tea','closes_minutes',30]]", "2026-12-03 09:30", "9:30"},
+    };
+    struct scene scene;
+    struct session_plan plan;
+    struct arena arena = {0};
+    begin(&scene);
+    publish(&scene, MOVE("rider-tea.2026-12-02", "2026-12-03"), NULL, NULL);
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        publish(&scene, cases[i].edit, NULL, NULL);
+        CHECK(catalogue_find_session(store_catalogue(scene.hub), "rider-tea.2026-12-02", &plan));
+        const struct bookable *rules = &plan.series->bookable;
+        CHECK_INT(session_closes_at(rules, plan.starts_at), moment(cases[i].closes));
+        CHECK(strstr(rhythm_say_deadline(&arena, rules, second_of_instant(plan.starts_at)).zh,
+                     cases[i].words) != NULL);
+    }
+    arena_fini(&arena);
+    end(&scene);
+}
+
 int main(void)
 {
     test_a_dated_change_concerns_only_its_dates();
@@ -687,5 +717,6 @@ int main(void)
     test_an_edit_by_a_clock_that_was_ahead();
     test_the_studio_closes_a_room_and_asks_for_a_date();
     test_a_deadline_keeps_its_time_of_day();
+    test_a_moved_session_keeps_the_deadlines_hour();
     return check_done();
 }

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "core/domain/deadline.h"
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/setup.h"
 
@@ -97,7 +98,7 @@ struct text rhythm_say_deadline(struct arena *arena, const struct bookable *book
     if (bookable->closes_minutes == 0 || bookable->slot_s != 0) {
         return (struct text){"", ""};
     }
-    int32_t before_s = bookable->closes_minutes * MINUTE_S,
+    int32_t before_s = deadline_find_minutes(bookable, starts_s) * MINUTE_S,
             days = (before_s - starts_s + DAY_S - 1) / DAY_S;
     const char *time = rhythm_say_clock(arena, days * DAY_S + starts_s - before_s),
                *words[LANG_COUNT];

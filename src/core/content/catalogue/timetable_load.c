@@ -8,6 +8,7 @@
 #include "core/content/catalogue/rhythm_words.h"
 #include "core/content/catalogue/station_periods.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/domain/deadline.h"
 
 enum { WHY_SIZE = 200 };
 
@@ -53,11 +54,8 @@ static const struct series *read_version(struct reader *reader, const struct ser
     version->bookable.party_max = dated.bookable.party_max;
     version->bookable.waiting_max = dated.bookable.waiting_max;
     version->bookable.kiosk_places = dated.bookable.kiosk_places;
-    /* A deadline on an earlier day is a time of day, and stays when the start is another. */
-    if (latest->bookable.closes_minutes * MINUTE_S > latest->bookable.starts_s && !is_room) {
-        version->bookable.closes_minutes +=
-            (dated.bookable.starts_s - latest->bookable.starts_s) / MINUTE_S;
-    }
+    version->bookable.closes_minutes =
+        deadline_find_minutes(&latest->bookable, dated.bookable.starts_s);
     version->room = dated.room;
     version->facts.where = dated.facts.where;
     version->facts.when = dated.facts.when;
