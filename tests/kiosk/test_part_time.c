@@ -2,6 +2,7 @@
  * that somebody is there, or will come, only when that is so. */
 #include <string.h>
 
+#include "core/content/catalogue/station_periods.h"
 #include "core/i18n/text.h"
 #include "hub/public/ticket/phone.h"
 #include "kiosk/app/screen.h"
@@ -144,7 +145,8 @@ static void test_days_on_offer(struct world *world)
     CHECK(days[0] == tuesday + 2 && days[1] == tuesday + 4 && days[2] == tuesday + 6);
     CHECK_INT(field_offer_halfdays(&field, catalogue, "demo", WORLD_NOW),
               2 << 4 | 1 << 8 | 3 << 12);
-    const struct term term = {.unit = TERM_WORKING_DAYS, .n = 2, .days = field.days};
+    const struct term term = {
+        .unit = TERM_WORKING_DAYS, .n = 2, .follows = "when", .days = field.days};
     CHECK_INT(day_of_instant(catalogue_due(catalogue, catalogue_find_station(catalogue, "demo"),
                                            &term, WORLD_NOW)),
               tuesday + 4);
@@ -155,6 +157,63 @@ static void test_days_on_offer(struct world *world)
     /* A service that comes only on an unstaffed weekday can still be asked for. */
     field = (struct field){.max = 1, .days = {.weekday_mask = 1 << WEDNESDAY, .are_working = true}};
     CHECK_INT(field_offer_halfdays(&field, catalogue, "demo", WORLD_NOW), 3 << 2);
+}
+
+static bool is_closed(const struct closure *closure, day_number day, bool is_afternoon)
+{
+    instant from = instant_of_day(day, (is_afternoon ? 14 : 9) * HOUR_S);
+    return from < closure->until && closure->from < from + 3 * HOUR_S;
+}
+
+static void check_closure(const struct catalogue *catalogue, const struct closure *closure,
+                          struct service_days service)
+{
+    const struct station *station = catalogue->stations;
+    day_number today = day_of_instant(WORLD_NOW), days[FIELD_DAYS_MAX];
+    const struct field field = {.min = 1, .max = 3, .days = service};
+    const struct term term = {.unit = TERM_HOURS, .n = 48, .follows = "when", .days = service};
+    size_t n = field_list_days(&field, catalogue, "demo", today, days);
+    uint64_t offered = field_offer_halfdays(&field, catalogue, "demo", WORLD_NOW);
+    CHECK(n > 0 && offered != 0);
+    for (size_t i = 0; i < n; i++) {
+        CHECK(!is_closed(closure, days[i], false) || !is_closed(closure, days[i], true));
+    }
+    for (int bit = 2; bit < 2 * 14; bit++) {
+        const struct chosen_times chosen = {{{today + bit / 2, bit % 2 == 1}}, 1};
+        bool is_off = is_closed(closure, chosen.all[0].day, chosen.all[0].is_afternoon);
+        CHECK(!is_off || (offered >> bit & 1) == 0);
+        /* An offline kiosk may still send such an answer. */
+        day_number due =
+            day_of_instant(catalogue_due_as_chosen(catalogue, station, &term, WORLD_NOW, &chosen));
+        CHECK(!is_closed(closure, due, false) || !is_closed(closure, due, true));
+    }
+    const struct term leak = {.unit = TERM_HOURS, .n = 4};
+    CHECK_INT(catalogue_due(catalogue, station, &leak, closure->from), closure->from + 4 * HOUR_S);
+}
+
+static void test_no_day_of_a_closure_is_on_offer(struct world *world)
+{
+    static const struct service_days services[] = {
+        {0}, {.are_working = true}, {.weekday_mask = 1 << WEDNESDAY | 1 << SATURDAY}};
+    struct closure closure = {0};
+    const struct notice notice = {.closure = &closure};
+    struct station_period period = {.kind = CONTENT_NOTICE, .notice = &notice};
+    struct catalogue catalogue = *world->app.setup.catalogue;
+    struct station station = *catalogue_find_station(&catalogue, "demo");
+    station.periods = &period;
+    catalogue.stations = &station;
+    catalogue.stations_len = 1;
+    for (int first_h = 0; first_h < 3 * 24; first_h += 13) {
+        for (int hours = 5; hours < 9 * 24; hours += 35) {
+            period.from = closure.from =
+                instant_of_day(day_of_instant(WORLD_NOW), first_h * HOUR_S);
+            period.until = closure.until = closure.from + hours * (instant)HOUR_S;
+            closure.is_shut = hours % 2 == 0;
+            for (size_t i = 0; i < sizeof services / sizeof services[0]; i++) {
+                check_closure(&catalogue, &closure, services[i]);
+            }
+        }
+    }
 }
 
 static void test_a_service_opens_the_stations_form(struct world *world)
@@ -181,6 +240,7 @@ int main(void)
     visit(WEDNESDAY);
     visit(THURSDAY);
     world_open(&world, CONTENT, &world_measure, 1080, 1920);
+    test_no_day_of_a_closure_is_on_offer(&world);
     test_days_on_offer(&world);
     test_a_service_opens_the_stations_form(&world);
     world_close(&world);

@@ -1,7 +1,11 @@
-/* The review of a closure: the sessions, bookings, loans and due times of exactly its time. */
+/* The review of a closure: the sessions, bookings, visits, loans and due times of its time. */
+#include <string.h>
+
 #include "base/str.h"
+#include "core/content/catalogue/discreet.h"
 #include "core/content/catalogue/presence_words.h"
 #include "core/content/catalogue/timetable.h"
+#include "core/content/catalogue/working_time.h"
 #include "core/domain/phone.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/msg/content_keys.h"
@@ -150,7 +154,7 @@ static void ask_programmes(struct ledger_call *call, struct closure *closure,
     }
 }
 
-/* ---- due times ---- */
+/* ---- visits and due times ---- */
 
 /* Adds the n-th row of a list, from 0. */
 static void put_row(struct ledger_call *call, enum msg heading, int64_t n, struct outline_part row)
@@ -172,32 +176,112 @@ static void end_list(struct ledger_call *call, int64_t n, enum msg advice)
     }
 }
 
-static void put_requests(struct ledger_call *call, const struct closure *closure)
+static bool overlaps(const struct closure *closure, instant from, instant until)
 {
-    int64_t n = 0;
-    struct query *query =
-        db_query(call->store->db,
-                 "SELECT " REQUEST_NEXT_DUE ", r.agreed_at, r.agreed_until, r.ticket, r.kind"
-                 " FROM request r JOIN kiosk k ON k.id = r.kiosk"
-                 " WHERE k.station = ?1 AND " REQUEST_IS_OPEN " ORDER BY 1, r.op",
-                 "s", call->station);
-    while (query_next(query)) {
-        instant due_at = query_int(query, 0), visit_at = query_int(query, 1);
-        bool has_visit = visit_at < closure->until && closure->from < query_int(query, 2);
-        if (has_visit || (closure->from < due_at && due_at <= closure->until)) {
-            const char *ticket = arena_strdup(call->arena, query_text(query, 3));
-            struct text name = catalogue_programme(call->catalogue, true, query_text(query, 4));
-            put_row(call, MSG_CLOSURE_REQUESTS, n++,
-                    (struct outline_part){
-                        .id = LP(call, "due.%s", ticket),
-                        .label = LP(call, "%s %s", text_in(name, call->lang),
-                                    text_groups(call->arena, ticket, '-')),
-                        .line = LF(call, has_visit ? MSG_CLOSURE_VISIT : MSG_CLOSURE_DUE,
-                                   say_moment(call, has_visit ? visit_at : due_at)),
-                        .go = LP(call, LEDGER_TO_MATTER "%s", ticket)});
+    return from < closure->until && closure->from < until;
+}
+
+/* Returns the first day or half day of the closure that a request's answers name, or NULL. */
+static const char *say_chosen(struct ledger_call *call, const struct closure *closure,
+                              const char *answers)
+{
+    for (day_number day = day_of_instant(closure->from); instant_of_day(day, 0) < closure->until;
+         day++) {
+        char date[DATE_TEXT_SIZE];
+        date_write(day, date);
+        if (strstr(answers, date) == NULL) {
+            continue;
+        }
+        const char *name = text_day(call->arena, call->lang, instant_of_day(day, 0));
+        for (unsigned half = HALF_MORNING; half <= HALF_AFTERNOON; half <<= 1) {
+            struct presence_span hours = working_time_find_half(day, half);
+            bool is_morning = half == HALF_MORNING;
+            if (!overlaps(closure, hours.from, hours.until)) {
+                continue;
+            }
+            if (strstr(answers, LP(call, "\"%s\"", date)) != NULL) {
+                return name;
+            }
+            if (strstr(answers, LP(call, "\"%s.%s\"", date, is_morning ? "am" : "pm")) != NULL) {
+                return LF(call, MSG_DAY_HALF, name,
+                          LT(call, is_morning ? MSG_DAY_MORNING : MSG_DAY_AFTERNOON));
+            }
         }
     }
-    end_list(call, n, MSG_CLOSURE_REQUESTS_ADVICE);
+    return NULL;
+}
+
+enum { AT_TICKET, AT_KIND, AT_DUE, AT_AGREED, AT_AGREED_UNTIL, AT_PARTY, AT_IS_LEAD, AT_ANSWERS };
+
+/* Returns the line for a visit in the closure, or NULL. An agreed time replaces the chosen days. */
+static const char *say_visit(struct ledger_call *call, const struct closure *closure,
+                             struct query *row)
+{
+    instant agreed_at = query_int(row, AT_AGREED), party_at = query_int(row, AT_PARTY);
+    if (agreed_at != 0) {
+        return overlaps(closure, agreed_at, query_int(row, AT_AGREED_UNTIL))
+                   ? LF(call, MSG_CLOSURE_VISIT, say_moment(call, agreed_at))
+                   : NULL;
+    }
+    if (party_at != 0) {
+        return query_int(row, AT_IS_LEAD) != 0 && overlaps(closure, party_at, party_at + 1)
+                   ? LF(call, MSG_CLOSURE_PARTY_VISIT, say_moment(call, party_at))
+                   : NULL;
+    }
+    /* The days that were chosen in a discreet form are only for its readers. */
+    const struct request_kind *kind =
+        catalogue_find_request(call->catalogue, query_text(row, AT_KIND));
+    const char *chosen = kind != NULL && !request_is_discreet(call->catalogue, kind)
+                             ? say_chosen(call, closure, query_text(row, AT_ANSWERS))
+                             : NULL;
+    return chosen != NULL ? LF(call, MSG_CLOSURE_CHOSEN, chosen) : NULL;
+}
+
+static const char *say_due(struct ledger_call *call, const struct closure *closure,
+                           struct query *row)
+{
+    instant due_at = query_int(row, AT_DUE);
+    return query_int(row, AT_IS_LEAD) != 0 && closure->from < due_at && due_at <= closure->until
+               ? LF(call, MSG_CLOSURE_DUE, say_moment(call, due_at))
+               : NULL;
+}
+
+/* A merged duplicate has its own visit, but its lead's due time. */
+static void put_requests(struct ledger_call *call, const struct closure *closure)
+{
+    struct outline_part *due = arena_array(call->arena, ROWS_MAX, sizeof *due);
+    int64_t visits_n = 0, due_n = 0;
+    struct query *row =
+        db_query(call->store->db,
+                 "SELECT r.ticket, r.kind, " REQUEST_NEXT_DUE ", r.agreed_at, r.agreed_until,"
+                 " r.party_comes_at, CAST(" REQUEST_IS_UNMERGED " AS INTEGER), " REQUEST_BODY
+                 " FROM request r JOIN kiosk k ON k.id = r.kiosk JOIN op o ON o.n = r.op"
+                 " WHERE k.station = ?1 AND " REQUEST_IS_AWAITED " ORDER BY 3, r.op",
+                 "s", call->station);
+    while (query_next(row)) {
+        const char *visit = say_visit(call, closure, row);
+        const char *line = visit != NULL ? visit : say_due(call, closure, row);
+        if (line == NULL) {
+            continue;
+        }
+        const char *ticket = arena_strdup(call->arena, query_text(row, AT_TICKET));
+        struct text name = catalogue_programme(call->catalogue, true, query_text(row, AT_KIND));
+        const struct outline_part part = {.id = LP(call, "due.%s", ticket),
+                                          .label = LP(call, "%s %s", text_in(name, call->lang),
+                                                      text_groups(call->arena, ticket, '-')),
+                                          .line = line,
+                                          .go = LP(call, LEDGER_TO_MATTER "%s", ticket)};
+        if (visit != NULL) {
+            put_row(call, MSG_CLOSURE_VISITS, visits_n++, part);
+        } else if (due_n++ < ROWS_MAX) {
+            due[due_n - 1] = part;
+        }
+    }
+    end_list(call, visits_n, MSG_CLOSURE_VISITS_ADVICE);
+    for (int64_t i = 0; i < due_n && i < ROWS_MAX; i++) {
+        put_row(call, MSG_CLOSURE_REQUESTS, i, due[i]);
+    }
+    end_list(call, due_n, MSG_CLOSURE_REQUESTS_ADVICE);
 }
 
 static void put_loans(struct ledger_call *call, const struct closure *closure)

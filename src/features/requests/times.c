@@ -3,6 +3,7 @@
 #include <assert.h>
 
 #include "core/content/catalogue/working_time.h"
+#include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/text.h"
 #include "core/parse/moment.h"
@@ -21,6 +22,19 @@ struct coming times_coming(day_number day, int n)
     assert(n >= 0 && n < COMING_TIMES);
     return (struct coming){instant_of_day(day, hours[n].from_h * HOUR_S),
                            instant_of_day(day, hours[n].until_h * HOUR_S)};
+}
+
+const char *times_say_day(const struct catalogue *catalogue, const char *station, day_number day,
+                          instant now, enum lang lang, struct arena *arena)
+{
+    const char *name = text_day_near(arena, lang, instant_of_day(day, 0), now);
+    unsigned halves = working_time_find_halves(
+        catalogue, catalogue_find_station(catalogue, station), (struct service_days){0}, day);
+    static const enum msg words[] = {[0] = MSG_CLOSURE_ALL_DAY,
+                                     [HALF_MORNING] = MSG_CLOSURE_AFTERNOON,
+                                     [HALF_AFTERNOON] = MSG_CLOSURE_MORNING};
+    return halves == (HALF_MORNING | HALF_AFTERNOON) ? name
+                                                     : text_fmt(arena, lang, words[halves], name);
 }
 
 const int times_delays[DELAYS] = {1, 3, 7};

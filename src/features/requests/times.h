@@ -14,6 +14,10 @@ struct coming {
 };
 /* The n-th of a day's: its two halves, then its hours. */
 struct coming times_coming(day_number day, int n);
+/* Names a day for a visit, and says if a closure takes it off offer. Staff may still choose it,
+ * because they know who will come in an emergency. */
+const char *times_say_day(const struct catalogue *catalogue, const char *station, day_number day,
+                          instant now, enum lang lang, struct arena *arena);
 
 /* By how many working days a matter is put off. */
 enum { DELAYS = 3 };

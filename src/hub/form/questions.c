@@ -101,12 +101,19 @@ static void put_options(struct intake *intake, const struct field *field, struct
     }
 }
 
+/* A long closure leaves no day to choose. */
+static const char *choose_day_hint(const struct intake *intake, bool has_days, const char *hint)
+{
+    return has_days ? hint : text_get(intake->call.lang, MSG_CLOSURE_NO_DAYS);
+}
+
 static void put_days(struct intake *intake, const struct field *field, struct intake_field as)
 {
     const struct phone_in *call = &intake->call;
     day_number days[FIELD_DAYS_MAX];
     size_t n =
         field_list_days(field, intake->catalogue, call->station, day_of_instant(call->now), days);
+    as.hint = choose_day_hint(intake, n > 0, as.hint);
     intake_begin_select(intake, as);
     intake_put_option(intake, as.name, "", text_get(call->lang, MSG_INTAKE_CHOOSE));
     for (size_t i = 0; i < n; i++) {
@@ -120,6 +127,7 @@ static void put_halfdays(struct intake *intake, const struct field *field, struc
 {
     const struct phone_in *call = &intake->call;
     uint64_t offered = field_offer_halfdays(field, intake->catalogue, call->station, call->now);
+    as.hint = choose_day_hint(intake, offered != 0, as.hint);
     intake_begin_group(intake, as);
     for (int half = 0; half < FIELD_HALFDAYS_MAX; half++) {
         day_number day = day_of_instant(call->now) + half / 2;

@@ -37,8 +37,8 @@ size_t field_list_days(const struct field *field, const struct catalogue *catalo
 {
     size_t n = 0;
     int32_t ahead = 0, contact = days_to_contact(field, catalogue, station, today);
-    /* If staff return only after the last day, the first day after their contact is offered. */
-    bool must_offer = contact >= 0;
+    /* If staff return only after the last day, the first day that is possible then is offered. */
+    bool must_offer = true;
     const struct station *found = catalogue_find_station(catalogue, station);
     for (int32_t d = 0; d < FIELD_DAYS_MAX && (ahead <= field->max || must_offer); d++) {
         bool works =

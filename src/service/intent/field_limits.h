@@ -7,7 +7,7 @@
 enum { FIELD_DAYS_MAX = 201, FIELD_HALFDAYS_MAX = 64 };
 
 /* The halves of a day in which the service comes: 1 for the morning, plus 2 for the afternoon. At a
- * station with a week, `working` means the times at which staff are there. */
+ * station with a week, `working` means the times at which staff are there. A closure has none. */
 unsigned field_find_halves(const struct field *field, const struct catalogue *catalogue,
                            const char *station, day_number day);
 /* The first day whose halves can be offered, counted from today. It follows a promised contact. */

@@ -13,10 +13,14 @@ static instant end_of(const struct station *station, struct chosen_time time)
     return instant_of_day(time.day, time.is_afternoon ? evening_s : NOON_S);
 }
 
-/* Nobody is promised a visit by a day on which nobody comes. */
+/* Nobody is promised a visit by a day on which nobody comes. Other time limits, such as that for a
+ * leak, are not put off. */
 static instant move_to_service_day(const struct catalogue *catalogue, const struct station *station,
                                    const struct term *term, instant due_at)
 {
+    if (term->follows[0] == '\0') {
+        return due_at;
+    }
     day_number first = day_of_instant(due_at);
     for (day_number day = first; day < first + AHEAD_DAYS_MAX; day++) {
         unsigned halves = working_time_find_halves(catalogue, station, term->days, day);
@@ -61,9 +65,15 @@ instant catalogue_due_as_chosen(const struct catalogue *catalogue, const struct 
     instant limit = catalogue_due(catalogue, station, term, filed_at), within = 0, after = 0;
     for (size_t i = 0; i < chosen->n; i++) {
         struct chosen_time time = chosen->all[i];
+        if (time.day > day_of_instant(filed_at) + AHEAD_DAYS_MAX) {
+            continue;
+        }
+        unsigned halves = working_time_find_halves(catalogue, station, term->days, time.day);
+        /* A date counts as its afternoon, unless only its morning is on offer. */
+        time.is_afternoon = time.is_afternoon && halves != HALF_MORNING;
         instant end = end_of(station, time);
-        if (end <= filed_at || time.day > day_of_instant(filed_at) + AHEAD_DAYS_MAX ||
-            working_time_find_halves(catalogue, station, term->days, time.day) == 0) {
+        if (end <= filed_at ||
+            (halves & (time.is_afternoon ? HALF_AFTERNOON : HALF_MORNING)) == 0) {
             continue;
         }
         if (end <= limit) {

@@ -95,6 +95,23 @@ instant working_time_find_limit(const struct catalogue *catalogue, const struct 
                : due_at;
 }
 
+struct presence_span working_time_find_half(day_number day, unsigned half)
+{
+    enum { MORNING_S = 9 * HOUR_S, AFTERNOON_S = 14 * HOUR_S, HALF_S = 3 * HOUR_S };
+    instant from = instant_of_day(day, half == HALF_MORNING ? MORNING_S : AFTERNOON_S);
+    return (struct presence_span){from, from + HALF_S};
+}
+
+static unsigned find_closed_halves(const struct station *station, day_number day)
+{
+    unsigned closed = 0;
+    for (unsigned half = HALF_MORNING; station != NULL && half <= HALF_AFTERNOON; half <<= 1) {
+        struct presence_span hours = working_time_find_half(day, half);
+        closed |= station_find_closure(station, hours.from, hours.until) != NULL ? half : 0;
+    }
+    return closed;
+}
+
 unsigned working_time_find_halves(const struct catalogue *catalogue, const struct station *station,
                                   struct service_days days, day_number day)
 {
@@ -110,5 +127,6 @@ unsigned working_time_find_halves(const struct catalogue *catalogue, const struc
                                                : halves;
         days.are_working = false;
     }
+    halves &= ~find_closed_halves(station, day);
     return calendar_is_service_day(&catalogue->calendar, days, day) ? halves : 0;
 }

@@ -12,10 +12,14 @@ day_number working_time_add_days(const struct catalogue *catalogue, const struct
 instant working_time_find_limit(const struct catalogue *catalogue, const struct station *station,
                                 const struct term *term, instant filed_at);
 
-/* Returns the set of halves of a day in which a service comes. The calendar decides this for a
- * service that needs no working day, or on whose weekdays the station never has staff. */
+/* Returns the set of halves of a day that are on offer for a service. Every question about a day,
+ * and every promise that follows such an answer, asks here. No half that a closure touches is on
+ * offer. Otherwise the calendar decides for a service that needs no working day, or on whose
+ * weekdays the station never has staff. */
 enum { HALF_MORNING = 1, HALF_AFTERNOON = 2 };
 unsigned working_time_find_halves(const struct catalogue *catalogue, const struct station *station,
                                   struct service_days days, day_number day);
+/* Returns the usual hours of visits in one half of a day. */
+struct presence_span working_time_find_half(day_number day, unsigned half);
 
 #endif

@@ -157,20 +157,21 @@ static void put_delays(const struct request_view *view, const struct web_draft *
                          .classes = "own-day", .more = html_moment(html, MOMENT_DAY)});
 }
 
-static void put_visit(struct html *html, const char *ticket, const struct web_draft *draft)
+static void put_visit(const struct request_view *view, const struct web_draft *draft)
 {
+    struct html *html = view->html;
     day_number today = day_of_instant(html->now);
     bool is_chosen[AGREE_AHEAD_DAYS];
-    agreed_mark_chosen_days(html->store, ticket, today, is_chosen);
+    agreed_mark_chosen_days(html->store, view->summary.ticket, today, is_chosen);
     bool is_today_over = times_coming(today, COMING_TIMES - 1).until <= html->now;
     begin_choices(html, MSG_COUNTER_DAY);
     for (int i = is_today_over; i < AGREE_AHEAD_DAYS; i++) {
         if (i >= COMING_DAYS && !is_chosen[i]) {
             continue;
         }
-        put_number(
-            html, draft, "day", today + i, -1,
-            text_day_near(html->arena, html->lang, html->now + i * (instant)DAY_S, html->now));
+        put_number(html, draft, "day", today + i, -1,
+                   times_say_day(store_catalogue(html->store), view->summary.station, today + i,
+                                 html->now, html->lang, html->arena));
     }
     end_choices(html);
     begin_choices(html, MSG_COUNTER_TIME);
@@ -250,7 +251,7 @@ static void put_fields(const struct request_view *view, enum op_kind kind,
     if (request_job_has_page(kind)) {
         request_put_job_fields(view, kind, draft);
     } else if (kind == OP_AGREE) {
-        put_visit(html, view->summary.ticket, draft);
+        put_visit(view, draft);
         if (view->summary.status.role != REQUEST_ROLE_CLAIM) {
             put_home(html, draft);
         }

@@ -40,12 +40,13 @@ static void put_days(const struct canvas *canvas, struct column *column)
         if (!is_offered(app, i)) {
             continue;
         }
-        chips[n++] = (struct chip){
-            .tap = {.id = arena_printf(canvas->arena, "day.%d", i),
-                    .action = {ACT_DAY, i, NULL},
-                    .state = app->visit.staff.day == i ? TAP_CHOSEN : TAP_NORMAL},
-            .label = text_day_near(canvas->arena, canvas->lang, app->setup.now + i * (instant)DAY_S,
-                                   app->setup.now)};
+        chips[n++] =
+            (struct chip){.tap = {.id = arena_printf(canvas->arena, "day.%d", i),
+                                  .action = {ACT_DAY, i, NULL},
+                                  .state = app->visit.staff.day == i ? TAP_CHOSEN : TAP_NORMAL},
+                          .label = times_say_day(app->setup.catalogue, app->setup.station,
+                                                 day_of_instant(app->setup.now) + i, app->setup.now,
+                                                 canvas->lang, canvas->arena)};
     }
     column_section(column, T(canvas, MSG_STAFF_AGREE_DAY), NULL);
     column_chips(column, chips, n);
