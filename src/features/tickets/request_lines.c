@@ -1,6 +1,7 @@
 /* A request's state, its promise and how that was kept. */
 #include "base/str.h"
 #include "core/content/catalogue/promise_words.h"
+#include "core/content/catalogue/working_time.h"
 #include "core/i18n/door.h"
 #include "core/i18n/msg/figures.h"
 #include "core/i18n/msg/hours.h"
@@ -99,12 +100,34 @@ static instant find_arrival(const struct ticket_builder *b)
     return b->limit.is_replaced ? 0 : came_at != 0 ? came_at : b->answered_at;
 }
 
+/* A helper cannot bring her gift during a closure. If her time ends before staff are back, she has
+ * their first day too, for which the claim lasts anyway (features/wall/wall.c). */
+static instant find_due(const struct ticket_builder *b)
+{
+    const struct ticket_view *view = b->view;
+    const struct catalogue *catalogue = b->reading->catalogue;
+    const struct station *station = b->reading->station;
+    if (view->status.role != REQUEST_ROLE_CLAIM || view->due_at == 0 || station == NULL) {
+        return view->due_at;
+    }
+    for (const struct notice **all =
+             station_list_closures(station, view->created_at, view->due_at, b->arena);
+         *all != NULL; all++) {
+        if (!presence_holds_between(catalogue, station, PRESENCE_WORKING, (*all)->closure->until,
+                                    view->due_at)) {
+            const struct term day = {.unit = TERM_WORKING_DAYS, .n = 1};
+            return working_time_find_limit(catalogue, station, &day, view->due_at);
+        }
+    }
+    return view->due_at;
+}
+
 /* After a late arrival the holder reads that it was late, and gets no countdown either. */
 static struct timeliness judge_time(const struct ticket_builder *b)
 {
     const struct ticket_view *view = b->view;
     struct timeliness_facts facts = {.state = view->status.state,
-                                     .due_at = view->due_at,
+                                     .due_at = find_due(b),
                                      .first_due_at = view->first_due_at,
                                      .closed_at =
                                          view->closed_at != 0 ? view->closed_at : b->limit.done_at,
@@ -288,13 +311,15 @@ static void add_due(struct ticket_builder *b)
                         MSG_TICKET_DONE_LINE);
         }
     } else if (time.deadline != 0) {
+        instant due_at = find_due(b);
         const char *left = b->out->tone == TICKET_BAD
                                ? SAY(b, MSG_MARK_RED)
-                               : text_left(b->arena, b->lang, view->due_at, b->now);
-        ticket_add_line(b, (struct ticket_line){
-                               LINE_TIME, "clock", SAY(b, MSG_RESULT_DUE),
-                               SAY_WITH(b, MSG_DAY_BEFORE, ticket_say_time(b, view->due_at, 0)),
-                               .promise = say_promise(b), .left = left[0] != '\0' ? left : NULL});
+                               : text_left(b->arena, b->lang, due_at, b->now);
+        ticket_add_line(
+            b, (struct ticket_line){LINE_TIME, "clock", SAY(b, MSG_RESULT_DUE),
+                                    SAY_WITH(b, MSG_DAY_BEFORE, ticket_say_time(b, due_at, 0)),
+                                    .promise = due_at == view->due_at ? say_promise(b) : NULL,
+                                    .left = left[0] != '\0' ? left : NULL});
     }
 }
 

@@ -206,6 +206,23 @@ static void add_claiming(struct ledger_call *call, const struct wall *wall,
     }
 }
 
+/* The claim is a request of its own, which can be postponed once a member has taken it. */
+static void add_postponing(struct ledger_call *call, const char *claim)
+{
+    bool is_taken = db_int(call->store->db, 0,
+                           "SELECT 1 FROM request r WHERE ticket = ?1 AND " REQUEST_IS_IN_HAND, "s",
+                           claim) != 0;
+    ledger_add(call, (struct outline_part){
+                         .kind = OUTLINE_ROW,
+                         .id = "posting.postpone",
+                         .icon = "clock",
+                         .label = LT(call, MSG_WALL_DESK_POSTPONE),
+                         .line = is_taken ? NULL : LT(call, MSG_WALL_DESK_POSTPONE_UNTAKEN),
+                         .go = is_taken && call->is_browser
+                                   ? LP(call, LEDGER_TO_WEB "/matter/%s/delay", claim)
+                                   : LP(call, LEDGER_TO_MATTER "%s", claim)});
+}
+
 static void add_tasks(struct ledger_call *call, const struct wall *wall,
                       const struct posting *posting)
 {
@@ -232,6 +249,9 @@ static void add_tasks(struct ledger_call *call, const struct wall *wall,
                                        .label = LT(call, MSG_WALL_DESK_OUTCOME),
                                        .line = words_in(call, posting_outcome(posting))},
                  "outcome");
+    }
+    if (posting->claim_until != 0) {
+        add_postponing(call, posting->claim);
     }
     add_claiming(call, wall, posting, OUTLINE_TOOL, "posting");
 }

@@ -1,5 +1,6 @@
 """A wish, a small work and a donation on the staff's pages, with the example content."""
 
+import datetime
 import os
 import re
 
@@ -10,6 +11,7 @@ import ending
 from stage import ROOT
 
 CALLER = {"phone": "13800000021", "f.name": "王"}
+JANUARY = (datetime.date(2026, 12, 31) - datetime.date(1970, 1, 1)).days  # plus the day of the month
 
 
 class NeighboursTest(PageTest):
@@ -81,6 +83,56 @@ class NeighboursTest(PageTest):
         self.assertFalse(self.at("matching/list/resource").row("轮椅拐杖"))
         self.at("matching/offer/" + offer, "已经给完了")
 
+    def close_station(self, first, last):
+        return self.at("closures/other").send("closure.next", first=first, last=last, door="shut")
+
+    def agree(self, ticket, day):
+        page = self.at(f"/counter/matter/{ticket}/agree")
+        page.submit('name="day"', day=str(JANUARY + day), time="0")
+
+    def a_closure_lists_its_visits(self):
+        door = {"door.at": "estate/fangji", "door.building": "3", "door.unit": "1单元",
+                "door.room": "101"}
+        chosen = self.take("home-repair", {"what": "tap", f"when.h.{JANUARY + 16}.1": "1",
+                                           f"when.h.{JANUARY + 23}.0": "1", **door})
+        stairs = {"place.at": "estate/fangji", "place.building": "1", "place.unit": "1单元"}
+        lead, duplicate = (self.take("property", {"what": "light", **stairs}) for _ in "ab")
+        self.at(f"/counter/matter/{duplicate}/merge").submit('value="merge"', result=lead)
+        self.assertEqual(self.last("request", "op")["merged_into"], lead)
+        self.agree(lead, 18)
+        self.agree(duplicate, 15)
+        review = self.close_station("2027-01-15", "2027-01-16")
+        rows = {ticket: re.search(r'(?s)data-part="due\.%s"(.*?)</li>' % ticket, review.page)
+                for ticket in (chosen, duplicate)}
+        self.assertIn("居民选了1月16日 周六", rows[chosen][1])
+        self.assertRegex(rows[duplicate][1], "约好1月15日 周五 9:00")
+        self.assertEqual(review.text().count("约好1月"), 1)
+
+    def two_wishes_are_claimed_before_a_closure(self):
+        claims = {}
+        for words in ("一个书包", "一双棉鞋"):
+            path = self.post("wish-wall", self.take("small-wish", {"what": "lamp",
+                                                                   "handover": "fetch"}), words)
+            self.at(path).open("posting.claim").submit('name="turn"', **CALLER,
+                                                       **{"f.a.how": "bring"})
+            claims[path] = self.last("request", "op")
+        for words in ("一个书包", "一双棉鞋"):
+            self.at("/counter/list", "认领微心愿：" + words)
+        (first, waiting), (second, postponed) = claims.items()
+        self.at(second, "请先接单").open("posting.postpone").submit('value="take"')
+        self.at(second).open("posting.postpone").submit('name="until"', until="2027-01-29",
+                                                        why="0", note="下周才有空")
+        self.assertGreater(self.last("posting", f"id = '{second[-32:]}'")["claim_until"],
+                           postponed["due_at"] + 7 * 86400)
+
+        self.close_station("2027-01-18", "2027-01-22").send("closure.publish")
+        self.assertNotRegex(self.at("/counter/new/request/home-repair").text(), "1月19日")
+        self.at(f"/counter/matter/{postponed['ticket']}/agree", "1月18日 周一（没人）")
+        self.stage.clocks.pass_s(9 * 86400)
+        page = Form("http://127.0.0.1:%d" % self.hub.port).ask("/T/" + waiting["ticket"])[1]
+        self.assertNotIn("认领的时间过了", page)
+        self.assertRegex(page, "1月2[35]日")
+
     def test_neighbours(self):
         self.begin(count=0, content=os.path.join(ROOT, "kiosk-config"),
                    public_url="https://yizhan.example",
@@ -90,6 +142,8 @@ class NeighboursTest(PageTest):
         self.a_wish_is_claimed_by_phone()
         self.a_small_work_is_refused()
         self.one_family_gets_both_wheelchairs()
+        self.a_closure_lists_its_visits()
+        self.two_wishes_are_claimed_before_a_closure()
 
 
 if __name__ == "__main__":

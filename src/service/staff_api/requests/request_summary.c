@@ -19,6 +19,7 @@
 #include "core/staff/twin.h"
 #include "core/store/body.h"
 #include "core/store/envelopes/open_envelope.h"
+#include "core/store/records/filing.h"
 #include "core/store/records/promised.h"
 #include "core/store/records/request_status.h"
 #include "core/store/records/retired.h"
@@ -28,6 +29,8 @@
 #include "features/requests/answers.h"
 #include "features/requests/jot.h"
 #include "features/tickets/staff.h"
+#include "features/wall/answered.h"
+#include "features/wall/content.h"
 #include "lib/db/db.h"
 #include "lib/db/rehearsal.h"
 #include "service/search/crisis_form.h"
@@ -202,6 +205,15 @@ static const char *say_what(struct answers *answers, const struct request_kind *
     enum lang lang = answers->reader->lang;
     struct text choice = {"", ""};
     const char *words = "";
+    if (wall_is_claimed_by(answers->words.catalogue, form->id)) {
+        filing_add_posting(answers->reader->store, answers->open);
+        const char *wish = answered_get_words(json_object_get(answers->open, "shown"));
+        if (wish != NULL && wish[0] != '\0') {
+            return cut_first_words(
+                arena, text_fmt(arena, lang, MSG_REQUESTS_PAIR, text_in(kind->name, lang),
+                                wall_translate(answers->words.catalogue, arena, lang, wish)));
+        }
+    }
     for (size_t i = 0; i < form->fields_len && words[0] == '\0'; i++) {
         const struct field *field = &form->fields[i];
         bool is_choice = (field->kind == FIELD_CHOICE || field->kind == FIELD_CHOICES) &&
