@@ -131,19 +131,22 @@ static int choose_first(struct job *job, const struct update *update)
     }
 }
 
-/* A version ends with the time of its commit, which sorts as text. */
-static bool is_newer(const char *version, const char *other)
-{
-    const char *its_time = strchr(version, '+'), *other_time = strchr(other, '+');
-    return its_time != NULL && other_time != NULL && strcmp(its_time, other_time) > 0;
-}
-
 /* Orders releases by the first two numbers of their version. It is 0 for another form. */
 static int64_t rank_release(const char *version)
 {
     char *rest = NULL;
     int64_t major = (uint16_t)strtol(version, &rest, 10);
     return *rest == '.' ? major << 16 | (uint16_t)strtol(rest + 1, NULL, 10) : 0;
+}
+
+/* Within one release, a version ends with the time of its commit, which sorts as text. */
+static bool is_newer(const char *version, const char *other)
+{
+    if (rank_release(version) != rank_release(other)) {
+        return rank_release(version) > rank_release(other);
+    }
+    const char *its_time = strchr(version, '+'), *other_time = strchr(other, '+');
+    return its_time != NULL && other_time != NULL && strcmp(its_time, other_time) > 0;
 }
 
 /* Notes the newer offers that `update` is about to replace. */

@@ -64,12 +64,17 @@ class UpdateDownloadTest(StageTest):
         self.refuse("no such update", "release")
         self.refuse("no version", "withdraw", "2")
 
-    def test_replacing_a_newer_offer_warns(self):
-        old, new = "0.1.0+20200101.090000", "0.1.0+20200102.080000"
+    def check_order(self, old, new):
         said = [self.hub.ctl("update", "add", str(self.make(version)), "--all", check=False).stderr
                 for version in (old, new, old)]
         self.assertNotIn("newer offer", said[0] + said[1])
         self.assertIn(f"{old} has replaced the newer offer {new}", said[2])
+
+    def test_replacing_a_newer_offer_warns(self):
+        self.check_order("0.1.0+20200101.090000", "0.1.0+20200102.080000")
+
+    def test_release_0_10_is_newer_than_a_later_fix_of_0_9(self):
+        self.check_order("0.9.1+20200102.080000", "0.10.0+20200101.090000")
 
     def test_a_restore_does_not_bring_back_a_withdrawn_update(self):
         backup = str(self.folder / "backup.db")

@@ -4,13 +4,16 @@ usage: make_images.py FOLDER-WITH-THE-PACKAGES ARCHIVE
 """
 
 import pathlib
+import re
 import sys
 
 import roots
 
 
 def newest_package(folder, name):
-    found = max(pathlib.Path(folder).glob(name + "_*.deb"), default=None)
+    """The numbers in a version are compared as numbers, so 0.10 is newer than 0.9."""
+    found = max(pathlib.Path(folder).glob(name + "_*.deb"), default=None,
+                key=lambda path: [int(number) for number in re.findall(r"\d+", path.name)])
     return found or sys.exit("%s has no %s; first: ./yizhan package" % (folder, name))
 
 

@@ -11,6 +11,7 @@ import unittest
 
 import places
 import ending
+from make_images import newest_package
 
 HISTORY = places.PACKAGE_SOURCES / "history.py"
 VERSION = "0.1.0+20270103.040506"
@@ -88,6 +89,13 @@ class HistoryTest(unittest.TestCase):
             self.assertIn(part, newer)
         self.assertIn("Version: 0.1.0+20270101.230000", older)
         self.assertLess(max(map(len, plain.read_text().splitlines())), 81)
+
+    def test_a_package_of_0_10_is_newer_than_one_of_0_9(self):
+        names = [f"yizhan-hub_{version}_amd64.deb" for version in (
+            "0.9.0+20270108.201535", "0.10.0+20270109.032354", "0.10.0+20270110.000000")]
+        for name in names:
+            (self.folder / name).touch()
+            self.assertEqual(newest_package(self.folder, "yizhan-hub").name, name)
 
 
 if __name__ == "__main__":
