@@ -176,12 +176,8 @@ class NextSteps(StageTest):
         expect(submit(manager, page, 'name="name"', {"name": LONG_NAME + "长"}), "最多 25 个字")
         self.assertIn("at most 25 characters", self.hub.ctl(
             "staff", "change", "--id", "aili", "--name", LONG_NAME + "长", check=False).stderr)
-        # Kiosks before 0.7 ignore an account whose name has more than 47 bytes.
-        row, = self.hub.rows("SELECT body FROM feed WHERE tbl = 'member'")
-        self.assertEqual(json.loads(row["body"])["name"], LONG_NAME[:15] + "…")
         self.assertIn(LONG_NAME, self.sign_in_at_kiosk().text())
 
-        # In the histories of tickets and publications, they would show no name at all.
         expect(submit(manager, manager.get("/counter/new"), 'name="what"',
                       {"what": "井盖松了", "f.a.how-urgent": "soon"}), "记下了")
         ticket = self.hub.rows("SELECT ticket FROM request")[0]["ticket"]
@@ -189,7 +185,7 @@ class NextSteps(StageTest):
         publish(manager, manager.get("/counter/content/series/edit/micro-class"), {"f.name": "小课堂"})
         for table, key in (("ticket", "helper"), ("publication", "name")):
             rows = self.hub.rows("SELECT body FROM feed WHERE tbl = ?", table)
-            self.assertIn(f'"{key}":"{LONG_NAME[:15]}…"', str(rows))
+            self.assertIn(f'"{key}":"{LONG_NAME}"', str(rows))
 
     def sign_in_at_kiosk(self):
         wait_until(lambda: self.kiosk.scan(self.badge).has("key.1"), "the account")

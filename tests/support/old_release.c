@@ -11,8 +11,7 @@ static const struct {
     int level;
 } releases[] = {
     [RELEASE_TODAY] = {.name = "today's release", .last_op = OP_KIND_COUNT},
-    [RELEASE_0_8] = {"release 0.8", OP_RENAME, 28},
-    [RELEASE_0_7] = {"release 0.7", OP_ADD_WORDS, 25},
+    [RELEASE_0_9] = {"release 0.9", OP_USE_DAY, 29},
 };
 
 const char *release_name(enum release release)
@@ -38,9 +37,9 @@ void release_send(enum release release, struct sync_client *client, struct sync_
         assert(kind >= 0 && release_knows(release, (enum op_kind)kind));
     }
     char revision[META_VALUE_MAX];
-    bool has_content = store_setting_get(client->store, "revision", revision, sizeof revision);
-    json_object_set_new(body, "content_keys",
-                        json_integer(releases[has_content ? release : RELEASE_0_8].level));
+    if (store_setting_get(client->store, "revision", revision, sizeof revision)) {
+        json_object_set_new(body, "content_keys", json_integer(releases[release].level));
+    }
     char *text = json_dumps(body, JSON_COMPACT);
     buf_clear(&client->body);
     buf_puts(&client->body, text);

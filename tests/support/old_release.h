@@ -5,9 +5,9 @@
 
 #include "service/sync/client.h"
 
-/* 0.8 is at the hub's minimum, and gets the whole feed. 0.7 is outdated. It stands for a kiosk that
- * already has content, so it reports the minimum until it has some. */
-enum release { RELEASE_TODAY, RELEASE_0_8, RELEASE_0_7 };
+/* 0.9 is outdated. It stands for a kiosk that already has content, so it reports today's level
+ * until it has some. */
+enum release { RELEASE_TODAY, RELEASE_0_9 };
 
 const char *release_name(enum release release);
 bool release_knows(enum release release, enum op_kind kind);

@@ -64,15 +64,3 @@ void level_reduce_rows(json_t *rows)
         }
     }
 }
-
-void level_withhold_errands(json_t *rows)
-{
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        json_t *row = json_array_get(rows, i);
-        if (str_equal(row_text(row, "t"), "content") && str_starts(row_text(row, "k"), "page/") &&
-            json_object_get(json_object_get(row, "b"), "card") != NULL) {
-            json_object_set_new(row, "d", json_integer(1));
-            json_object_set_new(row, "b", json_null());
-        }
-    }
-}

@@ -9,8 +9,8 @@
 
 struct json_t;
 
-/* Release 0.8 has level 28. A hub of that release or an earlier one does not say its level. */
-enum { LEVEL_OWN = 29, LEVEL_MINIMUM = 28 };
+/* Release 0.9 has level 29. A hub of 0.8 or earlier does not say its level. */
+enum { LEVEL_OWN = 30, LEVEL_MINIMUM = 30 };
 
 /* The word of an outdated kiosk's trouble (core/fleet/trouble.h). */
 #define TROUBLE_OUTDATED "outdated"
@@ -22,10 +22,5 @@ bool level_is_outdated(struct store *store, const char *kiosk);
 
 /* Removes from a page of the feed all rows but those that every release must read alike. */
 void level_reduce_rows(struct json_t *rows);
-
-/* Kiosks below this level would show an errand without its papers and its caveat, or with a date
- * that nobody has checked. The hub sends them the row of each errand as a deletion. */
-enum { LEVEL_ERRANDS = 29 };
-void level_withhold_errands(struct json_t *rows);
 
 #endif

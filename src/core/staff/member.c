@@ -5,7 +5,6 @@
 
 #include "base/str.h"
 #include "core/domain/call_back_sql.h"
-#include "core/domain/member_name.h"
 #include "core/domain/member_sql.h"
 #include "core/staff/complaint.h"
 #include "core/staff/former_post.h"
@@ -27,12 +26,7 @@ static void put_hex(struct buf *out, const char *name, const unsigned char *data
 /* What an op and a row of the feed have in common, after the first member of the object. */
 static void put_member(const struct member *member, struct buf *out)
 {
-    char room[MEMBER_NAME_SHORT_SIZE];
-    const char *name = member_name_shorten(member->name, room);
-    put_text(out, "name", name);
-    if (name != member->name) {
-        put_text(out, "full_name", member->name);
-    }
+    put_text(out, "name", member->name);
     put_text(out, "role", member_role_word(member->role));
     put_text(out, "station", member->station);
     put_text(out, "grids", member->grids);
@@ -67,6 +61,7 @@ static bool take_member(const struct json_t *json, struct member *out)
 {
     char role[16], sign_key[2 * HASH_SIZE + 1], box_key[2 * HASH_SIZE + 1];
     char salt[2 * MEMBER_SALT_SIZE + 1], secret[2 * MEMBER_SECRET_SIZE + 1];
+    /* Releases 0.7 to 0.9 stored a long name in "full_name", and its start in "name". */
     const char *name_key = row_text(json, "full_name")[0] != '\0' ? "full_name" : "name";
     if (!take_text(json, name_key, out->name, sizeof out->name) || out->name[0] == '\0' ||
         !take_text(json, "role", role, sizeof role) || member_role_parse(role) < 0 ||

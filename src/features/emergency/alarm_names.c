@@ -3,7 +3,6 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/domain/member_name.h"
 #include "core/i18n/msg/alarms.h"
 #include "core/i18n/msg/counter.h"
 #include "core/i18n/phrase.h"
@@ -59,9 +58,7 @@ void alarm_names_put(struct store *store, const struct alarm *alarm, const char 
             first++;
         }
         if (first == i && ids[i][0] != '\0' && member_find_any(store, ids[i], &member)) {
-            char room[MEMBER_NAME_SHORT_SIZE];
-            put_name(body, &written, member.id,
-                     member_name_shorten(alarm_names_show(&member, to, LANG_ZH), room));
+            put_name(body, &written, member.id, alarm_names_show(&member, to, LANG_ZH));
         }
     }
     if (!str_equal(alarm->station, to)) {

@@ -8,7 +8,6 @@
 #include "base/str.h"
 #include "core/content/catalogue/parsed_rows.h"
 #include "core/content/diff/edit.h"
-#include "core/domain/member_name.h"
 #include "core/store/database/kept_rows.h"
 
 #define COLUMNS                                                                                    \
@@ -340,8 +339,7 @@ static void put_row(struct store *store, const char *key)
     put_text(&body, "author", query_text(query, 14));
     put_int(&body, "needs_attention", query_int(query, 16));
     put_text(&body, "origin", query_text(query, 2));
-    char room[MEMBER_NAME_SHORT_SIZE];
-    put_text(&body, "name", member_name_shorten(query_text(query, 3), room));
+    put_text(&body, "name", query_text(query, 3));
     put_int(&body, "at", query_int(query, 4));
     put_int(&body, "starts_at", query_int(query, 5));
     put_int(&body, "ends_at", query_int(query, 6));

@@ -17,6 +17,11 @@ static bool is_named(const json_t *row, enum msg words)
            inferred_mentions(json_object_get(row, "name"), words);
 }
 
+static bool is_fire_id(const char *id)
+{
+    return str_starts(id, "smoke") || str_starts(id, "fire") || str_starts(id, "gas");
+}
+
 /* The editor of release 110ee341 put "no-" before the id when its box for a fire was cleared. */
 bool sensor_event_is_fire(const json_t *type, const json_t *event)
 {
@@ -25,10 +30,10 @@ bool sensor_event_is_fire(const json_t *type, const json_t *event)
     if (key != NULL) {
         return json_is_true(key);
     }
-    if (id != NULL && sensor_event_id_is_fire(id)) {
+    if (id != NULL && is_fire_id(id)) {
         return true;
     }
-    if (id != NULL && str_starts(id, "no-") && sensor_event_id_is_fire(id + strlen("no-"))) {
+    if (id != NULL && str_starts(id, "no-") && is_fire_id(id + strlen("no-"))) {
         return false;
     }
     /* A battery that is on fire is a fire, but a smoke detector's flat battery is not. */

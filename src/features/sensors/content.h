@@ -2,7 +2,6 @@
 #ifndef FEATURES_SENSORS_CONTENT_H
 #define FEATURES_SENSORS_CONTENT_H
 
-#include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/text.h"
 #include "core/domain/content.h"
@@ -53,11 +52,5 @@ extern const struct catalogue_part sensor_catalogue;
 /* Whether this event of this type, both as rows of the content, is a fire. Its key `fire` says so,
  * or else the ids and names of both. */
 bool sensor_event_is_fire(const struct json_t *type, const struct json_t *event);
-
-/* Kiosks of release 110ee341 and before know a fire only by this. */
-static inline bool sensor_event_id_is_fire(const char *id)
-{
-    return str_starts(id, "smoke") || str_starts(id, "fire") || str_starts(id, "gas");
-}
 
 #endif

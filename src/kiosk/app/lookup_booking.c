@@ -24,8 +24,7 @@ static void take_dates(struct lookup *lookup, const json_t *dates)
                                    .ends_at = row_int(row, "ends_at"),
                                    .seats = (int32_t)row_int(row, "seats")};
         str_copy(date->ticket, sizeof date->ticket, row_text(row, "ticket"));
-        str_copy(date->state, sizeof date->state,
-                 row_text(row, json_object_get(row, "status") != NULL ? "status" : "state"));
+        str_copy(date->state, sizeof date->state, row_text(row, "state"));
         lookup->dates_n = (int)i + 1;
     }
 }

@@ -66,8 +66,6 @@ void clerk_ask(struct clerk *clerk, enum clerk_asked what, int64_t ask_id, const
         ledger_place_put(&clerk->ledger.place, &question);
     } else if (what == CLERK_ASKED_LIST) {
         put_text(&question, "station", clerk->ledger.place.station);
-    } else if (what == CLERK_ASKED_CONCERNED) {
-        put_int(&question, "sentences", 1);
     } else if (what == CLERK_ASKED_SESSIONS || what == CLERK_ASKED_SHELF) {
         put_int(&question, "page", clerk->page.index);
     }
@@ -294,7 +292,7 @@ static void take_guest(const json_t *row, struct clerk_guest *to)
     TAKE(to->en, row_text(title, "en"));
     TAKE(to->name, row_text(row, "name"));
     TAKE(to->phone_end, row_text(row, "phone_end"));
-    TAKE(to->state, row_text(row, json_object_get(row, "status") != NULL ? "status" : "state"));
+    TAKE(to->state, row_text(row, "status"));
     to->comes_at = row_int(row, "comes_at");
     to->people = (int32_t)row_int(row, "people");
     to->guests = (int32_t)row_int(row, "guests");

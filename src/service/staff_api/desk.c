@@ -398,8 +398,7 @@ static void put_names(const struct desk *desk, const json_t *question, struct ac
         day_put(desk, desk->now, &shown, out);
     } else if (str_equal(what, "concerned")) {
         /* A kiosk gets this answer unsealed, so only the staff web page gets the names. */
-        untold_put(desk, desk->access != NULL || row_int(question, "sentences") != 0,
-                   desk->access != NULL ? &shown : NULL, out);
+        untold_put(desk, desk->access != NULL ? &shown : NULL, out);
         what = "tell";
     } else {
         guests_put_one(desk, row_text(question, "ticket"), &shown, out);

@@ -234,11 +234,6 @@ static void put_guest(const struct desk *desk, const struct guest *guest,
         put_int(out, "lacks_contact", 1);
     }
     put_int(out, "is_known", guest->is_known);
-    /* Released kiosks read "state", and know only the stored states there. */
-    put_text(out, "state",
-             row->is_request
-                 ? row->state
-                 : booking_state_word(booking_find_stored(booking_status_of(row->state))));
     put_text(out, "status", row->state);
     put_extras(desk, guest, out);
     struct name_title title =

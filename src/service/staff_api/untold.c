@@ -230,21 +230,6 @@ static void put_row(const struct desk *desk, const struct concerned_row *row, st
     arena_fini(&arena);
 }
 
-/* Moves the tickets whose booked time has changed to the front, and returns their number. A kiosk
- * that does not show the hub's ready-made sentences can describe only such changes. */
-static size_t sort_changes_first(struct concerned_row *rows, size_t n)
-{
-    size_t kept = 0;
-    for (size_t i = 0; i < n; i++) {
-        struct concerned_row row = rows[i];
-        if (is_change_of_time(&row) && (row.answer_hours == 0 || !row.truth.has_turns)) {
-            rows[i] = rows[kept];
-            rows[kept++] = row;
-        }
-    }
-    return kept;
-}
-
 static void rehearse_holders(const struct desk *desk, const struct concerned_row *rows, size_t n)
 {
     struct buf scratch = {0};
@@ -258,20 +243,18 @@ static void rehearse_holders(const struct desk *desk, const struct concerned_row
     buf_fini(&scratch);
 }
 
-void untold_put(const struct desk *desk, bool shows_sentences, struct access_shown *named,
-                struct buf *out)
+void untold_put(const struct desk *desk, struct access_shown *named, struct buf *out)
 {
     struct concerned_row *rows = NULL;
-    size_t n = list_untold(desk, &rows), shown = shows_sentences ? n : sort_changes_first(rows, n);
-    shown = shown < SHOWN_MAX ? shown : SHOWN_MAX;
-    while (shows_sentences && shown < n && rows[shown].person == rows[shown - 1].person &&
+    size_t n = list_untold(desk, &rows), shown = n < SHOWN_MAX ? n : SHOWN_MAX;
+    while (shown < n && rows[shown].person == rows[shown - 1].person &&
            rows[shown].person != rows[0].person) {
         shown--;
     }
     rehearse_holders(desk, rows, named != NULL ? shown : 0);
     buf_puts(out, "{\"concerned\":[");
     for (size_t i = 0; i < shown; i++) {
-        bool is_same_call = shows_sentences && i > 0 && guest_is_same_call(&rows[i - 1], &rows[i]);
+        bool is_same_call = i > 0 && guest_is_same_call(&rows[i - 1], &rows[i]);
         buf_printf(out, "%s{\"is_same_call\":%d", i > 0 ? "," : "", is_same_call);
         put_row(desk, &rows[i], out);
         /* The resident of a confidential booking is not named in this list; staff see the name only

@@ -16,10 +16,8 @@ const char *untold_say(const struct desk *desk, const struct concerned_row *row,
  *                changed_at answer_hours answer_by is_over is_same_call}…],
  *  "more":N, "seen_at", "to"}
  * There is a row for each ticket. "more" counts people, and the last two fields are for OP_TELL.
- * Unless `named` is NULL, the first row of a call also has its "guest", as from guests_put_one.
- * A kiosk that does not show "say" words a change of time itself, and gets only such rows. */
-void untold_put(const struct desk *desk, bool shows_sentences, struct access_shown *named,
-                struct buf *out);
+ * Unless `named` is NULL, the first row of a call also has its "guest", as from guests_put_one. */
+void untold_put(const struct desk *desk, struct access_shown *named, struct buf *out);
 /* Appends the member "untold" of an opened ticket: [[label, words]…] of the replies, results and
  * passwords that its holder has yet to hear. `shown` gets her other tickets among them.
  * "untold_at" follows with the time at which those words were read. */

@@ -523,7 +523,7 @@ enum status exchange_sync(struct sync_client *client, bool *is_poll)
     if (has_part && (status = put_part(client)) != OK) {
         return status;
     }
-    buf_printf(body, ",\"seals\":true,\"content_keys\":%d", LEVEL_OWN);
+    buf_printf(body, ",\"content_keys\":%d", LEVEL_OWN);
     put_vitals(client, remaining);
     if (client->is_first_page) {
         repair_report_put(client->store, body);

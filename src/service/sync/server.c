@@ -191,8 +191,6 @@ static void answer_with_feed(struct handling *h, const struct buf *verdicts, int
     if (status == OK) {
         if (is_outdated) {
             server_outdated_reduce(h->arena, &rows, &page);
-        } else if (read_level(h) < LEVEL_ERRANDS) {
-            server_outdated_withhold_errands(h->arena, &rows);
         }
         sync_answer(h, verdicts, &rows, &page, &offer);
     } else {

@@ -26,37 +26,18 @@ static void recall_pools(const json_t *rows)
     }
 }
 
-static json_t *parse_rows(struct arena *arena, const struct buf *rows)
-{
-    return json_loads(arena_printf(arena, "[%s]", rows->len > 0 ? rows->data : ""), 0, NULL);
-}
-
-/* Takes over the list. */
-static void write_rows(json_t *list, struct buf *rows)
-{
-    char *text = json_dumps(list, JSON_COMPACT | JSON_EMBED);
-    buf_clear(rows);
-    buf_puts(rows, text != NULL ? text : "");
-    free(text);
-    json_decref(list);
-}
-
 void server_outdated_reduce(struct arena *arena, struct buf *rows, struct feed_page *page)
 {
     /* After a snapshot the kiosk would delete all that it was not sent, such as its content. */
     page->is_snapshot = false;
     server_outdated_mirror_run(page->cursor.run);
-    json_t *list = parse_rows(arena, rows);
+    json_t *list =
+        json_loads(arena_printf(arena, "[%s]", rows->len > 0 ? rows->data : ""), 0, NULL);
     level_reduce_rows(list);
     recall_pools(list);
-    write_rows(list, rows);
-}
-
-void server_outdated_withhold_errands(struct arena *arena, struct buf *rows)
-{
-    if (rows->len > 0 && strstr(rows->data, "\"card\":{") != NULL) {
-        json_t *list = parse_rows(arena, rows);
-        level_withhold_errands(list);
-        write_rows(list, rows);
-    }
+    char *text = json_dumps(list, JSON_COMPACT | JSON_EMBED);
+    buf_clear(rows);
+    buf_puts(rows, text != NULL ? text : "");
+    free(text);
+    json_decref(list);
 }

@@ -112,7 +112,6 @@ void server_hello(struct handling *h);
  * such a cursor, so the kiosk gets a snapshot once it is no longer outdated. */
 void server_outdated_mirror_run(char *run);
 void server_outdated_reduce(struct arena *arena, struct buf *rows, struct feed_page *page);
-void server_outdated_withhold_errands(struct arena *arena, struct buf *rows);
 
 /* server_ops.c */
 enum op_answer {

@@ -562,27 +562,6 @@ static void test_wish(void)
     world_stop(&stage.world);
 }
 
-/* With these ops the hub's list is longer than terminals of earlier releases read. */
-static void test_ops_told(void)
-{
-    struct world world;
-    char ops[META_VALUE_MAX];
-    world_start(&world, 1);
-    struct store *there = world.kiosks[0].store;
-    CHECK_INT(store_ops_tell(world.hub.store), OK);
-    world_settle(&world);
-    CHECK(store_setting_get(there, "ops", ops, sizeof ops) && strstr(ops, " queue_call") != NULL &&
-          strstr(ops, "book.more") != NULL);
-    for (enum op_kind kind = 0; kind < OP_KIND_COUNT; kind++) {
-        CHECK_INT(db_int(store_db(there), 0,
-                         "SELECT count(*) FROM setting WHERE key IN('ops', 'more_ops')"
-                         " AND instr(' ' || value || ' ', ' ' || ?1 || ' ')",
-                         "s", op_kind_word(kind)),
-                  op_is_of_kiosks(there, kind) || op_is_of_staff(there, kind));
-    }
-    world_stop(&world);
-}
-
 int main(void)
 {
     test_rights();
@@ -598,6 +577,5 @@ int main(void)
     test_hand_over();
     test_sealed();
     test_wish();
-    test_ops_told();
     return check_done();
 }

@@ -48,7 +48,7 @@ static const char *ask_desk(struct stage *s, const char *question)
 
 static const char *read_list(struct stage *s)
 {
-    return ask_desk(s, "{\"what\":\"concerned\",\"sentences\":1}");
+    return ask_desk(s, "{\"what\":\"concerned\"}");
 }
 
 static void tell_all(struct stage *s, const char *ticket)
@@ -70,8 +70,6 @@ static void test_an_elder_has_one_row_for_four_pieces_of_news(struct stage *s)
     CHECK(HAS(list, "的取消了") && HAS(list, "办好了 · 有 2 条回复还没看") && !HAS(list, "tap"));
     const char *opened = ask_desk(s, FORMAT("{\"what\":\"open\",\"ticket\":\"%s\"}", class));
     CHECK(HAS(opened, "Which tap?") && HAS(opened, "a washer") && HAS(opened, "tight again"));
-    /* A kiosk of 0.8 would word her request as a place from the waiting list. */
-    CHECK(!HAS(ask_desk(s, "{\"what\":\"concerned\"}"), repair));
     tell_all(s, class);
     s->world.clock.wall = at(3, 9);
     CHECK_INT(count_rows(s, "wang"), 0);

@@ -91,7 +91,7 @@ static void test_an_outdated_kiosk(bool does_hub_forget_its_runs)
     start(&world);
     struct test_kiosk *kiosk = &world.kiosks[0];
     int64_t objects = world_int(kiosk->store, "SELECT count(*) FROM content");
-    become(&world, RELEASE_0_7);
+    become(&world, RELEASE_0_9);
     kiosk->heard = &heard;
     CHECK(is_named_as_outdated(&world));
     CHECK_INT(world_int(world.hub.store, "SELECT sum(granted - returned) FROM pool"
@@ -113,11 +113,25 @@ static void test_an_outdated_kiosk(bool does_hub_forget_its_runs)
     CHECK(strstr(heard.data, "\"t\":\"ticket\"") == NULL);
 
     kiosk->heard = NULL;
-    become(&world, RELEASE_0_8);
+    become(&world, RELEASE_TODAY);
     CHECK(!is_named_as_outdated(&world));
     CHECK_INT(world_int(kiosk->store, REVISION), 3);
     CHECK(world_agrees(&world, 0));
     buf_fini(&heard);
+    world_stop(&world);
+}
+
+/* A kiosk of 0.8 or earlier offers no emergency button unless this setting lists its op. */
+static void test_an_outdated_kiosk_is_told_its_ops(void)
+{
+    struct world world;
+    char ops[META_VALUE_MAX] = "";
+    start(&world);
+    become(&world, RELEASE_0_9);
+    CHECK_INT(store_ops_tell(world.hub.store), OK);
+    exchange(&world);
+    CHECK(store_setting_get(world.kiosks[0].store, "ops", ops, sizeof ops));
+    CHECK(strstr(ops, " sos sos_off ") != NULL);
     world_stop(&world);
 }
 
@@ -159,6 +173,7 @@ int main(void)
 {
     test_an_outdated_kiosk(false);
     test_an_outdated_kiosk(true);
+    test_an_outdated_kiosk_is_told_its_ops();
     test_a_hub_that_was_rolled_back();
     return check_done();
 }

@@ -280,8 +280,6 @@ static void compare_kiosk(struct walk *walk, int slip, struct store *store, cons
                 summarise(walk, row_text(guest, "status"), false, row_int(guest, "starts_at"),
                           row_int(guest, "ends_at")),
                 expected);
-    walk_expect(walk, slip, "a released kiosk", row_text(guest, "state"),
-                world_state(walk->hub, view.ticket));
     json_decref(answer);
     buf_fini(&text);
 }

@@ -25,10 +25,7 @@ void kiosk_init(struct world *world, int index, const struct enrol_token *token)
     node_env_init(&kiosk->env, &world->now_ms, rng_fork(&rng, 1));
     node_env_plant(&kiosk->env, world->options.plant);
     struct rng release = rng_fork(&rng, 3);
-    bool is_old = rng_chance(&release, 700);
-    kiosk->release = index == 1             ? (is_old ? RELEASE_0_7 : RELEASE_0_8)
-                     : index == 2 && is_old ? RELEASE_0_8
-                                            : RELEASE_TODAY;
+    kiosk->release = index == 1 && rng_chance(&release, 700) ? RELEASE_0_9 : RELEASE_TODAY;
     char name[16];
     snprintf(name, sizeof name, "kiosk-%d", index);
     kiosk->vfs = vfs_new(name, &kiosk->env.env, rng_fork(&rng, 2));

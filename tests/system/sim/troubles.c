@@ -348,7 +348,7 @@ void troubles_end(struct world *world)
         repair(kiosk->vfs);
         kiosk->is_cut_off = false;
         /* An outdated kiosk is updated, and must then catch up on all that it was not sent. */
-        kiosk->release = kiosk->release == RELEASE_0_7 ? RELEASE_0_8 : kiosk->release;
+        kiosk->release = RELEASE_TODAY;
         node_env_set_clock(&kiosk->env, 0, 0);
     }
 }

@@ -98,7 +98,6 @@ class Events(EventTest):
         self.assertEqual({name: shown["f." + name] for name in typed}, typed)
         event = self.change(event, {"capacity": "15", "starts": "9:30"})
         self.assertEqual((event["capacity"], event["closes_minutes"]), (15, 90))
-        self.assertEqual(self.change(event, {"closes_minutes": "5"})["closes_minutes"], 5)
         self.assertNotIn("closes_minutes", self.change(event, {"closes_minutes.day": ""}))
 
     def errors_are_plain(self):

@@ -7,18 +7,14 @@ import contextlib
 import glob
 import os
 import pathlib
-import re
 import shutil
-import subprocess
 import sys
 from unittest import mock
 
 import database
 import ending
 import stage
-from errand_lists import Guide, make_list
 from members import MemberTest
-from plain_client import Client
 from stage import wait_until
 from system.upgrade.users import expect, sign_in, text
 
@@ -28,9 +24,6 @@ import sign_update  # noqa: E402
 
 OLDER_BIN = os.path.abspath(sys.argv.pop(1))
 OLDER_CONTENT = os.path.normpath(os.path.join(OLDER_BIN, "../../../tests/support/station"))
-OLDER_VERSION = subprocess.run([os.path.join(OLDER_BIN, "yizhanctl"), "--version"], check=True,
-                               capture_output=True, text=True).stdout.split()[1]
-IS_OUTDATED = tuple(map(int, re.findall(r"\d+", OLDER_VERSION)[:2])) < (0, 8)
 RINGS, OUTDATED, HUB_IS_OLDER = "有险情", "版本太旧", "服务器待升级"
 NEW_LINE = "改在每晚九点"
 
@@ -127,6 +120,8 @@ class ReleaseTest(MemberTest):
 
 
 class OlderKioskTest(ReleaseTest):
+    """The older release must be below the hub's minimum level."""
+
     def test_a_viewer_is_nobody_at_the_kiosk(self):
         self.hub.stop()
         self.hub.start()
@@ -176,17 +171,14 @@ class OlderKioskTest(ReleaseTest):
         self.restart(self.neighbour, stage.BIN)
         self.check_nothing_is_lost()
         self.check_alarms()
-        self.assertEqual(self.is_named(), IS_OUTDATED)
+        self.assertTrue(self.is_named())
 
         self.change_content()
         self.revoke_badge()
-        if IS_OUTDATED:
-            self.assertEqual(read_content(self.kiosk), content)
-            wait_until(lambda: not self.hub.rows(
-                "SELECT 1 FROM pool WHERE owner = 'demo-1' AND granted > returned + drawn"),
-                "the kiosk's places to come back")
-        else:
-            self.wait_new_content()
+        self.assertEqual(read_content(self.kiosk), content)
+        wait_until(lambda: not self.hub.rows(
+            "SELECT 1 FROM pool WHERE owner = 'demo-1' AND granted > returned + drawn"),
+            "the kiosk's places to come back")
         self.book()
         self.check_nothing_is_lost()
 
@@ -202,27 +194,7 @@ class OlderKioskTest(ReleaseTest):
         self.book()
         self.check_alarms()
         self.check_nothing_is_lost()
-        self.assertEqual(self.is_named(), IS_OUTDATED)
-
-
-class OlderGuideTest(ReleaseTest):
-    def test_an_older_kiosk_shows_no_errand_until_it_is_updated(self):
-        def count_errands():
-            return len(read(self.kiosk, "SELECT 1 FROM content WHERE body LIKE '%\"card\":{%'"))
-        self.assertEqual(count_errands(), 1)
-        self.hub.stop()
-        self.hub.start()
-        self.kiosk.reconnect()
-        wait_until(lambda: count_errands() == 0, "the stored card to go")
-        client = Client(self.hub.port)
-        client.sign_in("%s\n  %s\n" % tuple(self.head))
-        Guide(self.hub, client, "demo").load(make_list(70))
-        self.revoke_badge()
-        self.assertEqual((count_errands(), self.kiosk.settled().screen), (0, "home"))
-        self.book()
-        self.check_nothing_is_lost()
-        self.restart(self.kiosk, stage.BIN)
-        wait_until(lambda: count_errands() == 71, "the errands")
+        self.assertTrue(self.is_named())
 
 
 class OlderHubTest(ReleaseTest):

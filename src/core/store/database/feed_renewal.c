@@ -94,9 +94,6 @@ static bool renew_row(struct store *store, struct position *at)
                "UPDATE feed SET scope = ?3, seq = CASE WHEN body = ?4 THEN ?5 ELSE seq END"
                " WHERE tbl = ?1 AND key = ?2",
                "ssssi", writer->table, key, scope, body, seq);
-    } else if (str_equal(table, "content") && strstr(body, "\"card\":{") != NULL) {
-        /* An older kiosk is then told to delete the errand (core/fleet/level.h). */
-        feed_put(store, table, key, scope, body);
     }
     bool has_moved =
         str_copy(at->table, sizeof at->table, table) && str_copy(at->key, sizeof at->key, key);

@@ -297,15 +297,7 @@ void query_dates_json(struct store *store, const char *ticket, struct buf *out)
         put_int(out, "starts_at", dates[i].starts_at);
         put_int(out, "ends_at", dates[i].ends_at);
         put_int(out, "seats", dates[i].seats);
-        /* Released kiosks read "state", and know only "called_off" of the later states there. */
-        enum booking_status status = booking_status_of(dates[i].state);
-        put_text(out, "state",
-                 status == BOOKING_STATUS_CALLED_OFF
-                     ? dates[i].state
-                     : booking_state_word(booking_find_stored(status)));
-        if (status == BOOKING_STATUS_OFFERED || status == BOOKING_STATUS_LAPSED) {
-            put_text(out, "status", dates[i].state);
-        }
+        put_text(out, "state", dates[i].state);
         buf_putc(out, '}');
     }
     buf_putc(out, ']');

@@ -6,7 +6,6 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/domain/member_name.h"
 #include "core/domain/passed.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/msg/common.h"
@@ -75,9 +74,7 @@ void ticket_put_helper(struct store *store, const char *ticket, int64_t turn, st
     if (query_next(query)) {
         const struct staff *staff =
             catalogue != NULL ? catalogue_find_staff(catalogue, query_text(query, 0)) : NULL;
-        char room[MEMBER_NAME_SHORT_SIZE];
-        put_text(out, "helper",
-                 member_name_shorten(staff != NULL ? staff->name.zh : query_text(query, 1), room));
+        put_text(out, "helper", staff != NULL ? staff->name.zh : query_text(query, 1));
         query_end(query);
     }
 }

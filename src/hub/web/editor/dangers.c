@@ -51,10 +51,4 @@ void sheet_read_danger(const struct sheet *sheet, struct level entry, json_t *ob
     if (is_ticked || was_ticked) {
         json_object_set_new(object, key, json_boolean(is_ticked));
     }
-    /* Older kiosks know a fire only by the event's id, which editors never see. */
-    const char *id = json_word(object, "id");
-    if (is_event(entry.shape) && is_ticked != was_ticked &&
-        is_ticked != sensor_event_id_is_fire(id)) {
-        json_object_set_new(object, "id", json_sprintf("%s-%.26s", is_ticked ? key : "no", id));
-    }
 }

@@ -78,19 +78,17 @@ static int32_t compute_deadline(const struct sheet *sheet, const char **problem)
     return minutes < 0 ? -1 : minutes;
 }
 
-/* A script may still send the key's own field, which then counts instead. */
 static void settle_deadline(struct sheet *sheet)
 {
     const json_t *seen = json_object_get(sheet->seen, CLOSES);
     const char *was = sheet_spell(sheet, rule_find(sheet->shape, CLOSES), seen), *problem = NULL;
-    bool has_own = get(sheet, CLOSES)[0] != '\0';
-    if (get(sheet, CLOSES_DAY)[0] != '\0' && (!has_own || str_equal(get(sheet, CLOSES), was))) {
+    if (get(sheet, CLOSES_DAY)[0] != '\0') {
         int32_t minutes = compute_deadline(sheet, &problem);
         values_set(sheet->values, CLOSES, minutes < 0 ? "" : text_number(sheet->arena, minutes));
         if (minutes < 0) {
             return;
         }
-    } else if (!has_own && str_equal(was, "0")) {
+    } else if (get(sheet, CLOSES)[0] == '\0' && str_equal(was, "0")) {
         values_set(sheet->values, CLOSES, was);
     }
     values_set(sheet->values, CLOSES_DAY, "");

@@ -320,7 +320,7 @@ static void put_side(struct html *html, const struct member *member, const json_
 /* Nobody needs a slip of what does not take place for them. */
 static bool is_void(const json_t *guest)
 {
-    const char *state = row_text(guest, "state");
+    const char *state = row_text(guest, "status");
     return request_state_of(state) == REQUEST_WITHDRAWN ||
            booking_is_cancelled(booking_status_of(state));
 }

@@ -160,8 +160,7 @@ static bool is_fire(const char *sensor)
 {
     const char *id = NULL;
     json_t *type = published("sensor", sensor, &id);
-    bool is = sensor_event_id_is_fire(
-        json_word(json_array_get(json_object_get(type, "events"), 0), "id"));
+    bool is = sensor_event_is_fire(type, json_array_get(json_object_get(type, "events"), 0));
     json_decref(type);
     return is;
 }
