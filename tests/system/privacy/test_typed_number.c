@@ -275,6 +275,7 @@ static void test_a_late_borrower_is_sent_to_the_desk(void)
         borrow(&read, "13700000003");
         const char *screen = read.answers[read.n - 1];
         CHECK(HAS(screen, "到服务台问") && !HAS(screen, "该还") && !HAS(screen, "太晚"));
+        CHECK(!HAS(screen, "借好了"));
     }
     CHECK_INT(db_int(world.store->db, -1,
                      "SELECT count(DISTINCT reason) FROM op WHERE reason IN('overdue', 'paused')",

@@ -81,7 +81,7 @@ static void test_she_can_take_the_last_place_instead(void)
     fill(session, 3);
     open_form(session);
     send_form(session, 2, "");
-    CHECK(phone_shows(&phone, "周二 还有 1 位") && phone_shows(&phone, "位子不够就排候补"));
+    CHECK(phone_shows(&phone, "周二（还有 1 位）") && phone_shows(&phone, "位子不够就排候补"));
     send_form(session, 1, "");
     struct slip slip = holder_find_slip("");
     CHECK_INT(holder_read_int(&slip, "state = 'booked' AND seats = 1"), 1);

@@ -27,9 +27,9 @@ static const char *say_shortage(const struct station_visit *page, const char *se
         return NULL;
     }
     int32_t room = booking_count_room(&info.facts);
-    return arena_printf(html->arena, "%s %s", text_day(html->arena, html->lang, info.starts_at),
-                        room > 0 ? html_say(html, MSG_SESSION_LEFT, room)
-                                 : html_say(html, MSG_SESSION_FULL));
+    return html_say(html, MSG_SESSION_DAY_PLACES, text_day(html->arena, html->lang, info.starts_at),
+                    room > 0 ? html_say(html, MSG_SESSION_LEFT, room)
+                             : html_say(html, MSG_SESSION_FULL));
 }
 
 bool waiting_ask(struct station_visit *page, struct phone_form *form, const struct intent *intent)

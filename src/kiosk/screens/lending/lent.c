@@ -12,6 +12,11 @@ struct outcome {
     bool is_good;
 };
 
+static bool sends_to_desk(enum reason reason)
+{
+    return reason == REASON_OVERDUE || reason == REASON_PAUSED;
+}
+
 static struct outcome outcome_of(const struct submission *submission)
 {
     const struct intent_answer *answer = &submission->answer;
@@ -21,7 +26,9 @@ static struct outcome outcome_of(const struct submission *submission)
         return (struct outcome){MSG_RESULT_FAILED, MSG_RESULT_FAILED_HINT, false};
     }
     if (submission->intent.kind == OP_LEND) {
-        return (struct outcome){MSG_LEND_DONE, MSG_COUNT, true};
+        return (struct outcome){sends_to_desk(answer->verdict.reason) ? MSG_LEND_NOTED
+                                                                      : MSG_LEND_DONE,
+                                MSG_COUNT, true};
     }
     return str_equal(submission->intent.thing.how, "broken")
                ? (struct outcome){MSG_LEND_IS_BROKEN, MSG_LEND_IS_BROKEN_LINE, true}
@@ -50,7 +57,7 @@ static enum msg pick_return_hint(const struct app *app)
 /* Anybody can type a phone number, so the words of these reasons say nothing about its loans. */
 static void put_objection(const struct canvas *canvas, struct column *column, enum reason reason)
 {
-    if (reason != REASON_OVERDUE && reason != REASON_PAUSED) {
+    if (!sends_to_desk(reason)) {
         return;
     }
     const char *words = text_word(canvas->lang, "reason", reason_word(reason));
