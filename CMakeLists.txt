@@ -1,5 +1,13 @@
-cmake_minimum_required(VERSION 3.25...4.4)
+cmake_minimum_required(VERSION 4.4)
+include(assets/package/compiler.cmake)
 project(yizhan VERSION 0.10.0 LANGUAGES C)
+
+set(is_new_enough TRUE)
+yizhan_check_compiler(is_new_enough ${CMAKE_C_COMPILER})
+if(NOT is_new_enough)
+  message(FATAL_ERROR "Yizhan needs GCC 16 or Clang 22, not ${CMAKE_C_COMPILER_ID} "
+    "${CMAKE_C_COMPILER_VERSION}, so run ./yizhan tools and then configure with --fresh.")
+endif()
 
 if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
   set(CMAKE_BUILD_TYPE RelWithDebInfo CACHE STRING "the kind of build" FORCE)
@@ -37,6 +45,7 @@ endif()
 set(CMAKE_C_STANDARD 23)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 
@@ -88,7 +97,7 @@ endif()
 
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
-# The system's Python has the modules that the launcher installs, and is faster than a self-built one.
+# The build's own scripts need no library, and run on Debian's Python. The tests choose theirs.
 set(Python3_ROOT_DIR /usr CACHE PATH "where to look for Python first")
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 # python3 may be a version manager's wrapper script, which is slow to start.
@@ -178,7 +187,10 @@ if(YIZHAN_SANITIZE)
   set(CMAKE_BUILD_WITH_INSTALL_RPATH ON)
   target_compile_options(flags INTERFACE -fno-semantic-interposition)
   target_link_options(flags INTERFACE LINKER:--as-needed)
-  string(APPEND CMAKE_SHARED_LINKER_FLAGS " -Wl,--no-undefined")
+  # Clang links the sanitizers' runtime only into programs.
+  if(CMAKE_C_COMPILER_ID STREQUAL GNU)
+    string(APPEND CMAKE_SHARED_LINKER_FLAGS " -Wl,--no-undefined")
+  endif()
 endif()
 if(NOT CMAKE_BUILD_TYPE STREQUAL Debug)
   include(assets/package/hardening.cmake)

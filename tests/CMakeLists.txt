@@ -4,6 +4,11 @@ set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES
 
 add_compile_options(${less_optimised})
 
+# The launcher makes this environment. Without it, the system's Python must have requirements.txt.
+if(EXISTS ${PROJECT_SOURCE_DIR}/build/python/bin/python)
+  set(Python3_EXECUTABLE ${PROJECT_SOURCE_DIR}/build/python/bin/python)
+endif()
+
 # README.md describes the sets of tests. A test is quick unless it is named here.
 # For the label `tools`, the launcher installs browsers and servers, and builds optimised programs.
 function(yizhan_long_tests)

@@ -21,6 +21,8 @@ from root_folder import SUITES, Failure, output_of
 CHECKOUT = Path(__file__).resolve().parents[2]
 # The same places as they are seen inside the root folder.
 SOURCE, BUILD = "/usr/src/yizhan", "/usr/src/yizhan-build"
+# The launcher has fetched this CMake, because Debian's is too old.
+CMAKE, CPACK = SOURCE + "/build/tools/bin/cmake", SOURCE + "/build/tools/bin/cpack"
 PROCESSORS = {"amd64": "x86_64", "arm64": "aarch64"}
 ENVIRONMENT = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL": "C.UTF-8", "HOME": "/root",
                "DEBIAN_FRONTEND": "noninteractive"}
@@ -113,6 +115,9 @@ def install(target: Target, needs: list[str]) -> None:
     apt = ["apt-get", "-q", "-y", "--no-install-recommends", "-o", "Acquire::Languages=none",
            "-o", "Dpkg::Options::=--force-unsafe-io"]
     root_folder.share_name_lookup(target.root)
+    (target.root / "etc/apt/sources.list.d/security.list").write_text(
+        root_folder.security_source(SUITES[target.release]) + "\n", encoding="utf-8")
+    shutil.rmtree(f"{target.root}{BUILD}", ignore_errors=True)  # It may have another compiler.
     with root_folder.without_services(target.root):
         run_inside(target, "installing the compiler and the libraries",
                    ["dpkg", "--add-architecture", target.arch],
@@ -125,7 +130,7 @@ def cross_options(target: Target) -> list[str]:
     processor = PROCESSORS[target.arch]
     triplet = processor + "-linux-gnu"
     return ["-DCMAKE_SYSTEM_NAME=Linux", f"-DCMAKE_SYSTEM_PROCESSOR={processor}",
-            f"-DCMAKE_C_COMPILER={triplet}-gcc", f"-DCMAKE_CXX_COMPILER={triplet}-g++",
+            f"-DCMAKE_C_COMPILER_TARGET={triplet}", f"-DCMAKE_CXX_COMPILER={triplet}-g++",
             f"-DPKG_CONFIG_EXECUTABLE=/usr/bin/{triplet}-pkg-config",
             f"-DCMAKE_CROSSCOMPILING_EMULATOR=/usr/bin/qemu-{processor}",
             f"-DCPACK_DEBIAN_PACKAGE_ARCHITECTURE={target.arch}"]
@@ -134,12 +139,12 @@ def cross_options(target: Target) -> list[str]:
 def build(target: Target) -> list[Path]:
     made = BUILD + "/packages"
     run_inside(target, "building the programs",
-               ["cmake", "-S", SOURCE, "-B", BUILD, "-G", "Ninja",
-                "-DCMAKE_BUILD_TYPE=RelWithDebInfo",
+               [CMAKE, "-S", SOURCE, "-B", BUILD, "-G", "Ninja",
+                "-DCMAKE_BUILD_TYPE=RelWithDebInfo", "-DCMAKE_C_COMPILER=clang-22",
                 *(cross_options(target) if target.is_cross else [])],
                ["ninja", "-C", BUILD])
     run_inside(target, "making the packages", ["rm", "-rf", made],
-               ["cpack", "--config", BUILD + "/CPackConfig.cmake", "-B", made])
+               [CPACK, "--config", BUILD + "/CPackConfig.cmake", "-B", made])
     for old in (*target.packages.glob("*.deb"), *target.packages.glob("*.update"),
                 *target.packages.glob("yizhan-symbols_*")):
         old.unlink()

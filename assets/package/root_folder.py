@@ -23,19 +23,26 @@ def own_suite() -> str:
     return platform.freedesktop_os_release().get("VERSION_CODENAME", "")
 
 
-def mirror() -> str:
-    """Returns the address of Debian's main archive in this machine's apt settings."""
-    suite = own_suite()
+def mirror(ending: str = "") -> str:
+    """Returns the address of Debian's main archive in this machine's apt settings, or with the
+    ending "-security" that of its security archive."""
+    suite = own_suite() + ending
     lines = output_of("apt-get", "indextargets", "--no-release-info", "--format",
                       "$(RELEASE) $(COMPONENT) $(REPO_URI)", "Identifier: Packages").splitlines()
     found = [line.split()[2] for line in lines if line.startswith(suite + " main ")]
     if not found:
         raise Failure(f"apt has no source of {suite} main on this machine; add Debian's archive")
-    uri = next((uri for uri in found if uri.rstrip("/").endswith("/debian")), found[0])
+    uri = next((uri for uri in found if uri.rstrip("/").endswith("/debian" + ending)),
+               found[0])
     if uri.startswith("mirror+file:"):  # a list of them, as Debian's cloud images have it
         words = Path(uri.removeprefix("mirror+file:")).read_text(encoding="utf-8").split()
         uri = next(word for word in words if "://" in word)
     return uri
+
+
+def security_source(suite: str) -> str:
+    """Returns a line for apt. Debian 12 has its new compiler only in this archive."""
+    return f"deb {mirror('-security')} {suite}-security main"
 
 
 def proxies() -> dict[str, str]:
@@ -55,6 +62,13 @@ def share_name_lookup(root: Path) -> None:
         if Path("/", name).exists():
             (root / name).unlink(missing_ok=True)
             shutil.copy(Path("/", name), root / name)
+
+
+def share_certificates(root: Path) -> None:
+    """Lets programs in the root folder trust this machine's own authorities, such as a proxy's."""
+    folder = Path("usr/local/share/ca-certificates")
+    if ("/" / folder).exists():
+        shutil.copytree("/" / folder, root / folder, dirs_exist_ok=True)
 
 
 @contextmanager

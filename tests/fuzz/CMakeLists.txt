@@ -8,7 +8,7 @@ set(YIZHAN_FUZZ_S 5 CACHE STRING "seconds for each fuzzer")
 
 if(YIZHAN_FUZZ)
   if(NOT CMAKE_C_COMPILER_ID MATCHES "Clang")
-    message(FATAL_ERROR "YIZHAN_FUZZ needs clang: configure with CC=clang")
+    message(FATAL_ERROR "YIZHAN_FUZZ needs clang: configure with CC=clang-22")
   endif()
   # On the interface of every library, so that the fuzzer sees which of their branches it reached.
   target_compile_options(flags INTERFACE

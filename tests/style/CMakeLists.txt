@@ -11,12 +11,6 @@ foreach(check ${checks})
     ${CMAKE_CURRENT_SOURCE_DIR}/style.py ${PROJECT_SOURCE_DIR} ${check})
 endforeach()
 
-# Each version of clang-format breaks some lines differently. The sources follow Debian 12's.
-execute_process(COMMAND clang-format --version OUTPUT_VARIABLE formatter)
-if(formatter AND NOT formatter MATCHES "version 14\\.")
-  set_tests_properties(style_format PROPERTIES DISABLED ON)
-endif()
-
 # The lint itself is `./yizhan lint`; this shows that it finds what is planted.
 add_test(NAME lint_findings COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_lint.py)
 yizhan_long_tests(lint_findings)

@@ -1,8 +1,8 @@
 """The outer form of files: lengths, guards, order of includes, format, catalogues."""
 import re
 import subprocess
-from pathlib import Path
 
+import formatting
 from tree import check
 
 LINES_HINT = 600
@@ -151,9 +151,6 @@ def run(command):
     return (said or [f"{command[0]} failed"]) if done.returncode != 0 else []
 
 
-FORMAT = Path(__file__).resolve().parents[2] / ".clang-format"
-
-
 @check("format",
        bad=[{"src/base/a.c": "int  a;\n"}, {"tests/x/a.c": "void f(void) { }\n"},
             {"src/base/a.h": "int a;\n\n\n\nint b;\n"}],
@@ -162,8 +159,7 @@ def format_(tree):
     files = [tree.root / source.path for source in tree.c()]
     if not files:
         return ["no C files"]
-    return run(["clang-format", f"--style=file:{FORMAT}", "--dry-run", "-Werror",
-                *map(str, files)])
+    return formatting.check(tree.root, files, run)
 
 
 PO = "\n".join(['msgid ""', 'msgstr ""'] + [f'"{line}\\n"' for line in (

@@ -17,12 +17,11 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from lint_cache import LintCache
+from lint_cache import CLANG_TIDY, LintCache
 
 RELEASE = "9652cf89"
 RECENT_FILES = 25
 BATCH_FILES = 30  # Starting clang-tidy takes as long as checking a file.
-DEBIAN_PYTHON = "/usr/bin/python3"  # the one that has Debian's flake8 and mypy
 
 
 def git(root, *arguments):
@@ -95,7 +94,7 @@ def write_distinct_commands(build, folder):
 def c_checks(new, analysed, compiled, database):
     """Yields each command, its files, and how many of them one process takes."""
     # A new header is checked by itself, so the findings in included headers are left out.
-    tidy = ["clang-tidy", "--quiet", "--header-filter=^$", "-p", database]
+    tidy = [CLANG_TIDY, "--quiet", "--header-filter=^$", "-p", database]
     alone = ["--extra-arg=-Wno-unused-function", "--extra-arg=-Wno-empty-translation-unit"]
     for suffix, options in ((".c", []), (".h", alone)):
         # Some checks look for faults that need a signed char.
@@ -122,13 +121,13 @@ def c_jobs(checks, cache):
 def script_commands(files, build):
     found = []
     if files["python"]:
-        found.append([DEBIAN_PYTHON, "-m", "flake8", *files["python"]])
+        found.append([sys.executable, "-m", "flake8", *files["python"]])
     if files["shell"]:
         found.append(["shellcheck", *files["shell"]])
     # Scripts import the modules beside them, so each folder is checked by itself.
     typed = [path for path in files["python"] if not path.startswith("tests/")]
     for folder in sorted({Path(path).parent for path in typed}):
-        found.append([DEBIAN_PYTHON, "-m", "mypy", "--strict", "--follow-imports=silent",
+        found.append([sys.executable, "-m", "mypy", "--strict", "--follow-imports=silent",
                       "--cache-dir", build / "mypy" / folder,
                       *(path for path in typed if Path(path).parent == folder)])
     return found

@@ -10,6 +10,7 @@ import re
 import shutil
 from pathlib import Path
 
+CLANG_TIDY = "clang-tidy-22"
 INCLUDE = re.compile(rb'^\s*#\s*include\s*["<]([^">]+)', re.MULTILINE)
 PACKAGES = Path("/var/lib/dpkg/status")
 
@@ -25,7 +26,7 @@ class LintCache:
                 self.by_name.setdefault(file.name, []).append(file)
         for entry in json.loads((build / "compile_commands.json").read_bytes()):
             self.options.setdefault(Path(entry["directory"], entry["file"]), []).append(str(entry))
-        settings = [PACKAGES, Path(shutil.which("clang-tidy")),
+        settings = [PACKAGES, Path(shutil.which(CLANG_TIDY)),
                     *sorted(self.by_name.get(".clang-tidy", []))]
         self.settings = [hashlib.sha256(file.read_bytes()).hexdigest()
                          for file in settings if file.exists()]

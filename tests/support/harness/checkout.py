@@ -46,9 +46,14 @@ class CheckoutTest(unittest.TestCase):
         for name, text in self.PROGRAMS.items():
             (self.folder / name).write_text(text)
             (self.folder / name).chmod(0o755)
-        # What ./yizhan test has fetched is not fetched again.
+        # What ./yizhan test has fetched is not fetched again, and the stand-ins need no library.
+        for name in ("tests", "build/python/bin", "build/tools/bin"):
+            (self.folder / name).mkdir(parents=True)
+        for name in (".python-version", "tests/requirements.txt", "build/python/installed"):
+            (self.folder / name).touch()
+        (self.folder / "build/python/bin/python").symlink_to("/usr/bin/python3")
+        (self.folder / "build/tools/bin/cmake").symlink_to(shutil.which("cmake"))
         if (ROOT / "build" / "novnc").exists():
-            (self.folder / "build").mkdir()
             (self.folder / "build" / "novnc").symlink_to(ROOT / "build" / "novnc")
         self.events_path = self.folder / "events"
         self.enrolled = self.folder / "enrolled"

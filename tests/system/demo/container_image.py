@@ -39,5 +39,7 @@ class Store:
         root = pathlib.Path(self.ask("mount", container))
         subprocess.run(["mmdebstrap", "--mode=root", "--variant=minbase",
                         "--dpkgopt=force-unsafe-io", root_folder.own_suite(), root,
-                        root_folder.mirror()], stdin=subprocess.DEVNULL, check=True)
+                        root_folder.mirror(), root_folder.security_source(root_folder.own_suite())],
+                       stdin=subprocess.DEVNULL, check=True)
+        root_folder.share_certificates(root)
         self.ask("commit", "--quiet", "--rm", container, BASE)

@@ -49,7 +49,9 @@ class FreshDebian:
         """Debian's official image is of the same variant."""
         subprocess.run(["mmdebstrap", "--quiet", "--mode=root", "--variant=minbase",
                         "--include=sudo", "--dpkgopt=force-unsafe-io", suite, self.root,
-                        root_folder.mirror()], stdin=subprocess.DEVNULL, check=True)
+                        root_folder.mirror(), root_folder.security_source(suite)],
+                       stdin=subprocess.DEVNULL, check=True)
+        root_folder.share_certificates(self.root)
         root_folder.share_name_lookup(self.root)
         (self.root / "etc/apt/apt.conf.d/proxies").write_text("".join(
             'Acquire::%s::Proxy "%s";\n' % (name.removesuffix("_proxy"), proxy)

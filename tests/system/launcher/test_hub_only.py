@@ -11,8 +11,7 @@ from paths import ROOT
 from stage import StageTest
 from system.launcher.fresh_debian import FreshDebian, become_root, root_folder
 
-KIOSK_PACKAGES = (r"g\+\+|libstdc\+\+.*-dev"
-                  r"|.*(sdl2|boost|xrandr|espeak|pinyin|zinnia|opus|vorbis|sonic)")
+KIOSK_PACKAGES = r"g\+\+|.*(sdl2|boost|xrandr|espeak|pinyin|zinnia|opus|vorbis|sonic)"
 
 
 class HubOnlyTest(StageTest):
@@ -58,7 +57,7 @@ class HubOnlyTest(StageTest):
         self.assertEqual([row["state"] for row in hub.wait_report("booking")], ["booked"])
 
         debian.run("sudo apt-get install --no-install-recommends dpkg-dev file && rm -f *.deb"
-                   " && cpack --config build/CPackConfig.cmake")
+                   " && build/tools/bin/cpack --config build/CPackConfig.cmake")
         self.assertEqual([one.name.split("_")[0] for one in debian.clone.glob("*.deb")],
                          ["yizhan-hub"])
 

@@ -202,6 +202,17 @@ class LauncherTest(CheckoutTest):
         self.assertIn("this system is too old: it has SQLite 3.37.2, and", err)
         self.assertEqual(self.events()[-1], "update")
 
+    def test_an_old_compiler_brings_a_new_one(self):
+        path = self.path_without_packages()
+        self.assertEqual(self.call("tools", PATH=path)[0], 0)
+        self.assertEqual(self.events(), [])
+        for name in ("cc", "gcc-16", "clang-22", "clang"):
+            (self.folder / "tools" / name).symlink_to("/bin/false")
+        status, _, err = self.call("tools", PATH=path)
+        self.assertEqual(status, 0, err)
+        self.assertIn("installing clang-22\n", err)
+        self.assertEqual(self.events()[-1], "install")
+
     def test_packages_while_another_program_installs(self):
         """Debian's own updates, in its first minutes: their locks are waited for."""
         path = self.path_without_packages()
@@ -290,7 +301,7 @@ class LauncherTest(CheckoutTest):
         status, out, err = self.call("test", "--rerun-failed", PATH=path)
         self.assertEqual(status, 0, err)
         self.assertIn("100% tests passed", out)
-        self.assertIn("installing gcc", err)
+        self.assertIn("installing libc6-dev", err)
         self.assertNotIn("chromium", err)
         self.assertFalse((self.folder / "build/test/bin").exists())
         self.assertIn("chromium", self.call("test", "-R", "browser", PATH=path)[2])

@@ -64,6 +64,11 @@ class PlainCMakeTest(unittest.TestCase):
         self.configure("-DYIZHAN_DEBUGGER=OFF")  # as the launcher does
         self.assertEqual(self.list_levels(), ["-O1", "-g1"])
 
+    def test_an_old_compiler_is_refused(self):
+        done = self.try_configuring("-DCMAKE_C_COMPILER=/usr/bin/gcc")
+        self.assertNotEqual(done.returncode, 0)
+        self.assertIn("Yizhan needs GCC 16 or Clang 22, not GNU 1", done.stdout)
+
     def test_the_data_files_are_named_and_can_be_replaced(self):
         done = self.try_configuring("-DYIZHAN_KIOSK=OFF",
                                     *("-D%s=/no/file" % name for name in DATA))

@@ -12,7 +12,7 @@ yizhan_long_tests(people_registers)
 # Only Debian's own Python has its openpyxl and xlwt.
 foreach(name xls libreoffice)
   add_test(NAME people_${name}
-    COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)
+    COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)
   set_tests_properties(people_${name} PROPERTIES
     ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()

@@ -1,4 +1,4 @@
-"""A booking made on a phone goes into its calendar. The file is read by python3-icalendar."""
+"""A booking made on a phone goes into its calendar. The file is read by icalendar."""
 
 import re
 import urllib.parse
