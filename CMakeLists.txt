@@ -103,6 +103,10 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 # python3 may be a version manager's wrapper script, which is slow to start.
 execute_process(COMMAND ${Python3_EXECUTABLE} -c "import sys; print(sys.executable, end='')"
   OUTPUT_VARIABLE Python3_EXECUTABLE COMMAND_ERROR_IS_FATAL ANY)
+# Generators that import src/base/embedding.py run with this command.
+set(embedding ${PROJECT_SOURCE_DIR}/src/base/embedding.py)
+set(embedding_python ${CMAKE_COMMAND} -E env PYTHONPATH=${PROJECT_SOURCE_DIR}/src/base
+  ${Python3_EXECUTABLE} -B)
 set(modules
   "FREETYPE:freetype2" "SQLITE:sqlite3" "QRENCODE:libqrencode" "CURL:libcurl"
   "MICROHTTPD:libmicrohttpd" "SODIUM:libsodium" "GNUTLS:gnutls" "JANSSON:jansson" "YAML:yaml-0.1"

@@ -4,8 +4,8 @@ file(MAKE_DIRECTORY ${generated})
 file(GLOB_RECURSE files CONFIGURE_DEPENDS web/*.css web/*.js web/*.webp web/*.html
   ${PROJECT_SOURCE_DIR}/assets/icons/*.svg)
 add_custom_command(OUTPUT ${generated}/files.c
-  COMMAND Python3::Interpreter -B web/files.py ${generated}/files.c ${files}
-  DEPENDS web/files.py web/older_browsers.py ${files}
+  COMMAND ${embedding_python} web/files.py ${generated}/files.c ${files}
+  DEPENDS web/files.py web/older_browsers.py ${embedding} ${files}
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
   VERBATIM)
 
@@ -31,10 +31,15 @@ add_dependencies(yizhan-hub yizhan-xls)
 
 # The API's description is compiled in too.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS api/openapi.json)
-file(READ api/openapi.json openapi HEX)
-string(REGEX REPLACE "(..)" "'\\\\x\\1'," openapi "${openapi}")
-file(GENERATE OUTPUT ${generated}/openapi.c
-  CONTENT "#include \"hub/api/openapi.h\"\nconst char api_openapi_text[] = {${openapi}0};\n")
+# Its checksum changes the source too, because ccache does not follow #embed.
+file(SHA256 ${CMAKE_CURRENT_SOURCE_DIR}/api/openapi.json openapi_checksum)
+configure_file(api/openapi.json ${generated}/openapi.json COPYONLY)
+file(CONFIGURE OUTPUT ${generated}/openapi.c @ONLY CONTENT [[
+#include "hub/api/openapi.h"
+const char *const api_openapi_text = (const char *)(const unsigned char[]){
+#embed "openapi.json" suffix(, 0) /* @openapi_checksum@ */
+};
+]])
 target_sources(hub PRIVATE ${generated}/openapi.c)
 
 # So are the styles and scripts of the residents' pages.
@@ -43,8 +48,8 @@ file(MAKE_DIRECTORY ${public})
 file(GLOB_RECURSE public_files CONFIGURE_DEPENDS public/*.css public/*.js web/photos/photos.js
   web/intake/conditions.js)
 add_custom_command(OUTPUT ${public}/files.c BYPRODUCTS ${public}/files.h
-  COMMAND Python3::Interpreter public/files.py ${public} ${public_files}
-  DEPENDS public/files.py ${public_files}
+  COMMAND ${embedding_python} public/files.py ${public} ${public_files}
+  DEPENDS public/files.py ${embedding} ${public_files}
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
   VERBATIM)
 target_sources(hub PRIVATE ${public}/files.c)

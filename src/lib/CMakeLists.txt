@@ -15,9 +15,9 @@ set(own_words ${PROJECT_SOURCE_DIR}/assets/lang/unbroken.txt)
 set(word_table ${PROJECT_BINARY_DIR}/generated/lib/ui/segment_table.c)
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/generated/lib/ui)
 add_custom_command(OUTPUT ${word_table}
-  COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/ui/segment_table.py
+  COMMAND ${embedding_python} ${CMAKE_CURRENT_SOURCE_DIR}/ui/segment_table.py
     ${dictionary} ${own_words} ${word_table}
-  DEPENDS ui/segment_table.py ${dictionary} ${own_words}
+  DEPENDS ui/segment_table.py ${embedding} ${dictionary} ${own_words}
   VERBATIM)
 # The search needs only the words, and the hub searches too.
 add_library(segment ui/segment.c ${word_table})

@@ -147,7 +147,8 @@ def main(options, root, build, release=RELEASE):
     def run(job):
         command, marks = job
         done = subprocess.run(command, cwd=root, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                              encoding="utf-8", errors="replace")
+                              encoding="utf-8", errors="replace",
+                              env={**os.environ, "MYPYPATH": str(root / "src/base")})
         if done.returncode == 0:
             for mark in marks:
                 cache.keep(mark)

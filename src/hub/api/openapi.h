@@ -2,6 +2,6 @@
 #ifndef HUB_API_OPENAPI_H
 #define HUB_API_OPENAPI_H
 
-extern const char api_openapi_text[];
+extern const char *const api_openapi_text;
 
 #endif

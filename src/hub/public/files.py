@@ -9,6 +9,8 @@ import pathlib
 import re
 import sys
 
+from embedding import embed
+
 
 def shorten(text: str) -> bytes:
     without_comments = re.sub(r"^\s*/\*.*?\*/", "", text, flags=re.DOTALL | re.MULTILINE)
@@ -26,9 +28,9 @@ def main(folder: pathlib.Path, paths: list[pathlib.Path]) -> None:
     for path in sorted(paths):
         name = "public_" + path.name.replace(".", "_")
         data = shorten(path.read_text(encoding="utf-8"))
-        header += "extern const char %s[];\n" % name
-        characters = ",".join("'\\x%02x'" % byte for byte in data)
-        source += "const char %s[] = {%s};\n" % (name, characters)
+        header += "extern const char *const %s;\n" % name
+        source += "const char *const %s = (const char *)(const unsigned char[])%s;\n" % (
+            name, embed(folder / "files.c", name, data))
         if path.suffix == ".js":
             digest = base64.b64encode(hashlib.sha256(data[:-1]).digest()).decode()
             header += "extern const char %s_sha256[];\n" % name

@@ -8,6 +8,7 @@ import pathlib
 import re
 import sys
 
+from embedding import embed
 from older_browsers import add_fallbacks
 
 TYPES = {".css": "text/css; charset=utf-8", ".js": "text/javascript; charset=utf-8"}
@@ -23,8 +24,8 @@ def icon_row(path):
     return '    {"%s", "%s", %s},\n' % (path.stem, box, json.dumps(inside))
 
 
-def as_characters(data):
-    return ",".join("'\\x%02x'" % byte for byte in data)
+def as_characters(name, data):
+    return "(const char *)(const unsigned char[])" + embed(pathlib.Path(out), name, data)
 
 
 def guide_rows(paths):
@@ -33,8 +34,8 @@ def guide_rows(paths):
     order = ["index", *re.findall(r'href="/counter/guide/([\w-]+)', texts["index"])]
     for name in sorted(texts, key=order.index):
         title, text = re.findall(r"\A(?:<h1>(.*?)</h1>\n)?(.*)", texts[name], re.DOTALL)[0]
-        markup = as_characters(text.encode() + b"\0")
-        yield '    {"%s", "%s", (const char[]){%s}},\n' % (name, title, markup)
+        markup = as_characters("guide_" + name, text.encode() + b"\0")
+        yield '    {"%s", "%s", %s},\n' % (name, title, markup)
 
 
 out, *names = sys.argv[1:]
@@ -48,8 +49,7 @@ joined[".js"] = '"use strict";\nconst HAS_CONDITIONS = %s;\n%s' % (json.dumps(co
 files = [("web" + suffix, media_type, joined[suffix].encode()) for suffix, media_type in TYPES.items()]
 files += [("pictures/" + path.name, "image/webp", path.read_bytes()) for path in paths if path.suffix == ".webp"]
 for number, (name, media_type, data) in enumerate(files):
-    parts.append("static const char file_%d[] = {%s};\n" % (number, as_characters(data)))
-    rows.append('    {"%s", "%s", file_%d, sizeof file_%d},\n' % (name, media_type, number, number))
+    rows.append('    {"%s", "%s", %s, %d},\n' % (name, media_type, as_characters(str(number), data), len(data)))
 parts.append("const struct counter_guide_page counter_guide[] = {\n%s"
              "    {NULL, NULL, NULL},\n};\n" % "".join(guide_rows(paths)))
 pathlib.Path(out).write_text(

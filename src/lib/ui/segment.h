@@ -22,7 +22,7 @@ bool segment_has_word(const char *word, size_t len);
  * character that usually ends a longer word, and 5 bits of cost, which is lower for commoner words.
  */
 enum { SEGMENT_HASH_SHIFT = 6, SEGMENT_SUFFIX_BIT = 0x20, SEGMENT_COST_MASK = 0x1F };
-extern const uint32_t segment_table[];
+extern const uint32_t *const segment_table;
 extern const size_t segment_table_len;
 
 #endif

@@ -6,8 +6,12 @@ DICTIONARY is jieba's dict.txt (Debian package python3-jieba, MIT licence), whos
 its count and its part of speech. OWN_WORDS is assets/lang/unbroken.txt.
 """
 import math
+import struct
 import sys
 from collections import Counter
+from pathlib import Path
+
+from embedding import embed
 
 # Rarer words are left out, which keeps the table at about 200 kB.
 LEAST_COUNT = 20
@@ -73,9 +77,13 @@ def main(dictionary: str, own: str, out: str) -> None:
         entries[hashed] = hashed << HASH_SHIFT | (SUFFIX_BIT if word in suffixes else 0) | cost
     with open(out, 'w', encoding='ascii') as file:
         file.write('/* Made by segment_table.py. */\n#include "lib/ui/segment.h"\n\n')
-        file.write('const uint32_t segment_table[] = {\n')
-        file.writelines(f'{entry:#x}u,\n' for entry in sorted(entries.values()))
-        file.write(f'}};\nconst size_t segment_table_len = {len(entries)};\n')
+        data = struct.pack(f'<{len(entries)}I', *sorted(entries.values()))
+        file.write('static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__);\n'
+                   f'static const union {{\n    unsigned char bytes[{len(data)}];\n'
+                   f'    uint32_t entries[{len(entries)}];\n'
+                   f'}} table = {{{embed(Path(out), "entries", data)}}};\n'
+                   'const uint32_t *const segment_table = table.entries;\n'
+                   f'const size_t segment_table_len = {len(entries)};\n')
 
 
 if __name__ == '__main__':
