@@ -7,7 +7,7 @@ from tree import check
 # last one reads a service's hours from its `when`, and offers that text for editing if it cannot.
 EXEMPT = (r"src/(core/content/load/rules_surprise|ctl/content/publishing|hub/web/editor/read"
           r"|kiosk/layout/timeline|service/setup/rhythm_codes)\.c")
-WORDING = r"(?:text_get|text_word|text_fmt|\w+_say|L?T)\("
+WORDING = r"(?:text_get|text_word|text_fmt|(?:\w+_)?say|L?T)\("
 COMPARISON = (r"\b(?:str_equal|str_starts|strn?cmp)\((?:(?:[^(),;]|\([^();]*\))*,)?\s*" + WORDING
               + r"|[=!]=\s*" + WORDING)
 
