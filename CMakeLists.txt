@@ -177,6 +177,8 @@ target_include_directories(flags INTERFACE ${PROJECT_BINARY_DIR}/generated)
 target_compile_definitions(flags INTERFACE _POSIX_C_SOURCE=200809L)
 target_compile_options(flags INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion
   -Wmissing-prototypes -Wstrict-prototypes -Wvla -Wformat=2 -Wundef -fno-omit-frame-pointer -pipe)
+# Many integer constants are members of an unnamed enum.
+target_compile_options(flags INTERFACE $<$<C_COMPILER_ID:Clang>:-Wno-enum-float-conversion>)
 if(YIZHAN_SANITIZE)
   target_compile_options(flags INTERFACE -fsanitize=address,undefined -fno-sanitize-recover=all)
   target_link_options(flags INTERFACE -fsanitize=address,undefined)
