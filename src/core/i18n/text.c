@@ -35,8 +35,9 @@ static bool is_small_there(enum lang lang, const char *before, size_t len, const
     bool is_within = len >= 2 && before[len - 1] == ' ' && before[len - 2] != '.' &&
                      (unsigned char)before[len - 2] < 0x80;
     for (size_t i = 0; is_within && lang == LANG_EN && i < sizeof days / sizeof days[0]; i++) {
-        size_t day_len = strlen(text_get(lang, days[i]));
-        if (strncmp(arg, text_get(lang, days[i]), day_len) == 0) {
+        const char *day = text_get(lang, days[i]);
+        size_t day_len = strlen(day);
+        if (strncmp(arg, day, day_len) == 0) {
             const char *rest = arg + day_len; /* what people wrote has other words there */
             rest += rest[0] == ',' && rest[1] == ' ';
             return rest[0] == '\0' || (rest[0] == ' ' && rest[1] >= '0' && rest[1] <= '9');

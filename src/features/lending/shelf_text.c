@@ -1,6 +1,7 @@
-#include "core/i18n/msg/lending.h"
 #include "features/lending/shelf_text.h"
+
 #include "core/domain/calendar.h"
+#include "core/i18n/msg/lending.h"
 
 const char *text_shelf_sums(struct arena *arena, enum lang lang, const struct shelf_sums *sums)
 {

@@ -1,5 +1,6 @@
-#include "core/i18n/msg/figures.h"
 #include "features/stats/indicators/pages.h"
+
+#include "core/i18n/msg/figures.h"
 #include "features/stats/indicators/content.h"
 #include "features/stats/indicators/silence.h"
 

@@ -1,6 +1,7 @@
-#include "core/i18n/msg/search.h"
 #include "kiosk/screens/browse/ask.h"
+
 #include "core/content/catalogue/field_range.h"
+#include "core/i18n/msg/search.h"
 
 #include <string.h>
 

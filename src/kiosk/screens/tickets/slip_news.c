@@ -1,5 +1,6 @@
-#include "core/i18n/msg/devices.h"
 #include "kiosk/screens/tickets/slip_news.h"
+
+#include "core/i18n/msg/devices.h"
 #include "kiosk/app/slip_state.h"
 
 static struct slip_news trouble_of(int printer)
