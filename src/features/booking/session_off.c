@@ -13,6 +13,8 @@
 #include "core/i18n/phrase.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
+#include "core/store/envelopes/typed.h"
+#include "core/store/envelopes/typed_public.h"
 #include "features/booking/places.h"
 #include "lib/db/rehearsal.h"
 
@@ -41,14 +43,18 @@ static bool is_content_s(struct store *store, const char *session)
     return notice != NULL && !notice->is_sudden;
 }
 
+/* The kiosk at which staff have typed the reason shows it at once, so judge and effect read it from
+ * the envelope there too. */
 static void judge(struct application *a)
 {
     struct session_plan plan;
     struct member member;
-    char en[OFF_WHY_EN_SIZE];
+    char zh[NOTE_MAX + 1], en[OFF_WHY_EN_SIZE];
     const char *by = a->context->member;
     struct session_off_facts facts = {.is_known = session_lookup(a->store, a->body.session, &plan)};
-    if (!take_text(a->body.json, "en", en, sizeof en)) {
+    typed_public_restore(a);
+    if (!take_text(a->body.json, "note", zh, sizeof zh) ||
+        !take_text(a->body.json, "en", en, sizeof en)) {
         verdict_set(a, VERDICT_REFUSED, REASON_BAD_BODY);
         return;
     }
@@ -84,6 +90,7 @@ static void effect(struct application *a)
 {
     struct session_plan plan = {0};
     char en[OFF_WHY_EN_SIZE];
+    typed_public_restore(a);
     /* Replayed where content has lost it: then it is for nobody to show. */
     (void)session_lookup(a->store, a->body.session, &plan);
     (void)take_text(a->body.json, "en", en, sizeof en);
@@ -125,6 +132,28 @@ static void follow(struct store *store, int64_t op, const struct verdict *verdic
     if (db_status(store->db) == OK && db_changes(store->db) > 0) {
         follow_content(store);
     }
+}
+
+/* ---- erasing a reason, which may name somebody ---- */
+
+static int64_t find_own_row(struct application *a)
+{
+    return a->n;
+}
+
+/* The log keeps a reason only for as long as its session shows it. */
+static instant find_reason_end(struct store *store, int64_t op, instant written_at)
+{
+    struct arena arena = {0};
+    const char *words = typed_public_read(store, op, "note", &arena);
+    bool is_needed =
+        words != NULL &&
+        db_int(store->db, 0,
+               "SELECT 1 FROM op o WHERE o.n = ?1 AND (o.code = ?3 OR EXISTS (SELECT 1"
+               " FROM session_off s WHERE s.session = (o.body ->> 'session') AND s.zh = ?2))",
+               "iss", op, words, verdict_code_word(VERDICT_PARKED)) != 0;
+    arena_fini(&arena);
+    return is_needed ? 0 : written_at;
 }
 
 /* ---- replication ---- */
@@ -456,6 +485,11 @@ static const struct op_row ops[] = {
     {OP_SESSION_ON, BY_STAFF, "session by", judge, effect},
     {0},
 };
+static const struct typed_row typed[] = {
+    {OP_SESSION_OFF, "note", .is_public = true, .record = find_own_row,
+     .kept_until = find_reason_end},
+    {0},
+};
 static const struct replica_row rows[] = {
     {"session_off", PHASE_CONTENT, put_row, merge_row, drop_rows, is_over, forget},
     {0},
@@ -465,4 +499,4 @@ static const struct derived_row derived[] = {
     {0},
 };
 const struct mechanism mechanism_session_off = {
-    .ops = ops, .rows = rows, .derived = derived, .follow = follow};
+    .ops = ops, .rows = rows, .derived = derived, .typed = typed, .follow = follow};

@@ -3,48 +3,11 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "core/crypto/personal.h"
-#include "core/i18n/msg/neighbours.h"
-#include "core/i18n/phrase.h"
-#include "core/store/envelopes/open_envelope.h"
+#include "core/store/envelopes/typed_public.h"
 #include "core/store/internal.h"
 #include "features/wall/posting.h"
 
 #define WORDS "zh"
-
-/* Decrypts and returns the text that staff typed for a public board in the logged operation `op`,
- * or NULL if the text has been erased. If the operation is not stored yet, the caller passes its
- * encrypted part as `arrived`, which is otherwise NULL. */
-static const char *read_words(struct store *store, int64_t op, const struct envelope *arrived,
-                              struct arena *arena)
-{
-    const struct hub_keys keys = personal_make_common_keys();
-    json_t *opened = arrived != NULL && arrived->box != NULL
-                         ? envelope_open_box(&keys, arrived->box, arrived->box_len)
-                         : envelope_open(store, &keys, op, NULL);
-    const char *words =
-        opened != NULL
-            ? arena_strdup(arena, row_text(json_object_get(opened, TYPED_IN_ENVELOPE), WORDS))
-            : NULL;
-    json_decref(opened);
-    return words;
-}
-
-void public_words_restore(struct application *a)
-{
-    if (!str_equal(row_text(a->body.json, WORDS), TYPED_MARK)) {
-        return;
-    }
-    const struct typed_row *row = typed_find_row(a->store, (int)a->kind);
-    if (row != NULL && row->is_public) {
-        struct arena arena = {0};
-        const char *words = read_words(a->store, a->n, a->envelope, &arena);
-        json_object_set_new(
-            a->body.json, WORDS,
-            json_string(words != NULL ? words : phrase_get(LANG_ZH, MSG_STRIKE_STRUCK)));
-        arena_fini(&arena);
-    }
-}
 
 static bool is_on_wall(struct store *store, const char *id, const char *words, struct arena *arena)
 {
@@ -62,7 +25,7 @@ static bool is_on_wall(struct store *store, const char *id, const char *words, s
 static instant find_end(struct store *store, int64_t op, instant written_at)
 {
     struct arena arena = {0};
-    const char *words = read_words(store, op, NULL, &arena);
+    const char *words = typed_public_read(store, op, WORDS, &arena);
     struct query *row =
         db_query(store->db,
                  "SELECT CASE o.kind WHEN 'post' THEN lower(hex(o.id))"

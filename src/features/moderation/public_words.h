@@ -8,9 +8,8 @@
 
 #include "core/store/envelopes/typed.h"
 
-/* The mechanism's `typed`, `redirect` and `heard`. */
+/* The mechanism's `typed` and `heard`. */
 extern const struct typed_row public_words_rows[];
-void public_words_restore(struct application *a);
 void public_words_hear(struct application *a);
 
 #endif

@@ -8,6 +8,7 @@
 #include "core/staff/right.h"
 #include "core/store/envelopes/erase_at_once.h"
 #include "core/store/envelopes/typed.h"
+#include "core/store/envelopes/typed_public.h"
 #include "core/store/internal.h"
 #include "features/booking/session_off.h"
 #include "features/moderation/public_words.h"
@@ -169,5 +170,5 @@ static const struct op_row ops[] = {
 const struct mechanism mechanism_strike = {.ops = ops,
                                            .typed = public_words_rows,
                                            .ledger = &strike_ledger,
-                                           .redirect = public_words_restore,
+                                           .redirect = typed_public_restore,
                                            .heard = public_words_hear};

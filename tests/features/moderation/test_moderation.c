@@ -406,7 +406,9 @@ static bool is_in_log(struct stage *stage)
         is_there = is_there || has_plain(stores[i], true);
         for (int64_t op = world_int(stores[i], "SELECT max(n) FROM op"); op > 0; op--) {
             json_t *opened = envelope_open(stores[i], &common, op, NULL);
-            is_there = is_there || strstr(row_text(json_object_get(opened, "texts"), "zh"), SECRET);
+            const json_t *texts = json_object_get(opened, "texts");
+            is_there = is_there || strstr(row_text(texts, "zh"), SECRET) ||
+                       strstr(row_text(texts, "note"), SECRET);
             json_decref(opened);
         }
     }
@@ -454,6 +456,30 @@ static void test_removed_words_leave_the_log(struct stage *stage)
     }
     CHECK(world_int(stage->world.hub.store,
                     "SELECT count(*) FROM posting WHERE instr(said, '台灯') > 0") == 4);
+}
+
+/* The reason is struck, replaced, or void because the session takes place after all. */
+static void test_a_removed_reason_leaves_the_log(struct stage *stage)
+{
+    for (int way = 0; way < 3; way++) {
+        stage->world.clock.wall++;
+        CHECK_INT(send(stage, &stage->officer, OP_SESSION_OFF,
+                       P("'session':'%s','note':'" SECRET "'", large)),
+                  REASON_NONE);
+        world_hub_time(&stage->world);
+        CHECK(is_shown(stage) && is_in_log(stage));
+        if (way == 0) {
+            strike_now(stage, "strike/session", SECRET);
+        } else {
+            CHECK_INT(send(stage, &stage->officer, way == 1 ? OP_SESSION_OFF : OP_SESSION_ON,
+                           P("'session':'%s','note':'%s'", large, way == 1 ? "停电" : "")),
+                      REASON_NONE);
+            stage->world.clock.wall += DAY_S;
+        }
+        world_hub_time(&stage->world);
+        world_settle(&stage->world);
+        CHECK_STR(is_anywhere(stage) || is_in_log(stage) ? P("way %d", way) : "", "");
+    }
 }
 
 static void test_a_removed_wish_goes_with_its_resident(struct stage *stage)
@@ -606,6 +632,7 @@ int main(void)
         test_a_wall,
         test_words_that_only_the_history_still_has,
         test_removed_words_leave_the_log,
+        test_a_removed_reason_leaves_the_log,
         test_a_removed_wish_goes_with_its_resident,
         test_a_reply_and_a_note,
         test_the_reason_for_a_removal_is_private,

@@ -9,7 +9,7 @@ PUBLISHED = {
     "concern_words": "texts zh en",
     "offer_enter": "what what_en employer place pay",
     "recap": "words",
-    "session_off": "note en",
+    "session_off": "texts note en",
     # The names of staff, kiosks, devices and a provider's templates.
     "member": "name",
     "kiosk_name": "name",

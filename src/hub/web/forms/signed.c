@@ -7,6 +7,7 @@
 #include "core/domain/request.h"
 #include "core/i18n/door.h"
 #include "core/i18n/msg/staff.h"
+#include "core/i18n/phrase.h"
 #include "core/i18n/ready.h"
 #include "core/staff/stead.h"
 #include "core/store/body.h"
@@ -330,8 +331,8 @@ bool signed_session(struct turn *turn)
     if (!is_on) {
         bool is_ready = str_to_int(why, 1, OFF_WHYS, &ready);
         enum msg msg = (enum msg)(MSG_STAFF_OFF_WHY_1 + (int)ready - 1);
-        add_member(said, "note", is_ready ? text_get(LANG_ZH, msg) : own);
-        add_member(said, "en", is_ready ? text_get(LANG_EN, msg) : "");
+        add_member(said, "note", is_ready ? phrase_get(LANG_ZH, msg) : own);
+        add_member(said, "en", is_ready ? phrase_get(LANG_EN, msg) : "");
     }
     sign_op(turn);
     return true;

@@ -7,6 +7,7 @@
 #include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/staff.h"
 #include "core/i18n/msg/timetable.h"
+#include "core/i18n/phrase.h"
 
 enum { WHYS = MSG_STAFF_OFF_WHY_5 - MSG_STAFF_OFF_WHY_1 + 1 };
 
@@ -231,7 +232,8 @@ static bool act(struct app *app, const struct action *action, struct effects *ef
         if (session && staff->words > 0 && staff->words <= WHYS) {
             enum msg why = (enum msg)(MSG_STAFF_OFF_WHY_1 + staff->words - 1);
             staff_call_off(app, session->id,
-                           (struct text){text_get(LANG_ZH, why), text_get(LANG_EN, why)}, effects);
+                           (struct text){phrase_get(LANG_ZH, why), phrase_get(LANG_EN, why)},
+                           effects);
             staff->words = 0;
         }
         return true;
