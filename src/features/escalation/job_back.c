@@ -31,6 +31,14 @@ void job_back_hear(struct application *a, instant now)
                            "si", a->body.ticket, a->n),
                   now);
     }
+    if (a->kind == OP_REOPEN || a->kind == OP_REDO) { /* It reopens the whole merged group. */
+        wake_each(a->store,
+                  db_query(a->store->db,
+                           "SELECT DISTINCT j.ticket FROM ticket_event e"
+                           " JOIN job j ON j.ticket = e.ticket WHERE e.turn = ?1",
+                           "i", a->turn),
+                  now);
+    }
 }
 
 void job_back_wake_all(struct store *store, instant now)

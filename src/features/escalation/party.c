@@ -71,7 +71,10 @@ static void choose_for_ended(struct telling *telling)
                "SELECT 1" JOB_MESSAGES
                " AND (state IN('sending', 'sent', 'unknown') OR unknown_tries > 0) LIMIT 1",
                "ss", job->ticket, job_standing_make_key(telling->context.arena, job)) != 0;
-    if (job->state == JOB_CONFIRMED && job->finish_op != 0) {
+    instant reopened_at = job_find_reopening(telling->context.store, job);
+    if (reopened_at != 0 && (may_know || job->finish_op != 0)) {
+        choose(telling, "reopened", NULL, reopened_at);
+    } else if (job->state == JOB_CONFIRMED && job->finish_op != 0) {
         choose(telling, "confirmed", NULL, job->ended_at);
     } else if (may_know && job_was_done(telling->context.store, job)) {
         choose(telling, "done", "party_off", job->ended_at);
@@ -250,8 +253,8 @@ void party_tell(struct store *store, const char *ticket, instant now)
     size_t n = 0;
     struct query *row = db_query(store->db,
                                  "SELECT lower(hex(o.id)) FROM job j JOIN op o ON o.n = j.op"
-                                 " WHERE j.ticket = ?1 AND (j.is_current = 1 OR j.ended_at > ?2)"
-                                 " ORDER BY j.op DESC LIMIT ?3",
+                                 " WHERE j.ticket = ?1 AND (j.is_current = 1 OR j.ended_at > ?2"
+                                 " OR j.reopened_at > ?2) ORDER BY j.op DESC LIMIT ?3",
                                  "sii", ticket, now - NOTIFICATION_STALE_S, (int64_t)JOBS_MAX);
     while (query_next(row)) {
         ids[n++] = arena_strdup(&arena, query_text(row, 0));

@@ -190,6 +190,18 @@ bool job_was_done(struct store *store, const struct job *job)
                    "is", job->op, job->ticket) != 0);
 }
 
+instant job_find_reopening(struct store *store, const struct job *job)
+{
+    if (!job_was_done(store, job)) {
+        return 0;
+    }
+    return db_int(store->db, 0,
+                  "SELECT e.at FROM op o JOIN ticket_event e ON e.ticket = ?2 AND e.turn > o.turn"
+                  " WHERE o.n = (SELECT max(op) FROM job_step WHERE job = ?1) AND e.kind = 'reopen'"
+                  " ORDER BY e.turn LIMIT 1",
+                  "is", job->op, job->ticket);
+}
+
 const struct job_visit *job_list_visits(struct store *store, const struct job *job,
                                         struct arena *arena)
 {

@@ -97,6 +97,8 @@ enum job_why job_find_why(const struct job *job, instant now);
 bool job_may_name_time(const struct job *job, instant now);
 /* Whether a job that is over has ended with the work done, by its party or by others. */
 bool job_was_done(struct store *store, const struct job *job);
+/* When the request was reopened after the job had ended with the work done, or 0. */
+instant job_find_reopening(struct store *store, const struct job *job);
 
 /* A visit that staff have agreed with the job's resident or with a merged neighbour. */
 struct job_visit {

@@ -551,6 +551,20 @@ static void test_an_ending_says_whether_it_was_done(struct stage *stage)
     CHECK_SENT(stage, "text " PLUMBER_MOBILE);
 }
 
+static void test_a_party_hears_that_its_work_was_reopened(struct stage *stage)
+{
+    char ticket[TICKET_SIZE];
+    pass_leak(stage, "firm", "usual", ticket);
+    step(stage, OP_JOB_ACCEPT, (struct job_body){.ticket = ticket});
+    step(stage, OP_JOB_FINISH, (struct job_body){.ticket = ticket});
+    (void)change(stage, OP_DONE, ticket, "\"note\":\"N\"");
+    CHECK(strstr(stage_take_routes(stage), "firm job.confirmed") != NULL);
+    leap(stage, 5 * DAY_S);
+    (void)change(stage, OP_REDO, ticket, "\"note\":\"N\"");
+    CHECK(strstr(stage_take_routes(stage), "firm job.reopened") != NULL);
+    CHECK(stage_has_said(stage, "the station has reopened it"));
+}
+
 int main(void)
 {
     static void (*const tests[])(struct stage *) = {
@@ -571,6 +585,7 @@ int main(void)
         test_the_group_hears_who_has_an_urgent_job,
         test_each_change_reaches_the_party_or_staff,
         test_an_ending_says_whether_it_was_done,
+        test_a_party_hears_that_its_work_was_reopened,
         test_no_answer_is_asked_for_in_the_night};
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         struct stage stage;

@@ -256,6 +256,23 @@ enum route_next job_page_write(struct job_work *work, int status)
     return public_page_end(visit, status);
 }
 
+static enum msg explain_end(struct store *store, const struct job *job)
+{
+    if (job->state == JOB_DECLINED) {
+        return MSG_JOB_PAGE_ENDED_DECLINED;
+    }
+    if (job_find_reopening(store, job) != 0) {
+        return MSG_JOB_PAGE_ENDED_REOPENED;
+    }
+    if (job->state == JOB_CONFIRMED) {
+        return MSG_JOB_PAGE_ENDED_CONFIRMED;
+    }
+    if (job_was_done(store, job)) {
+        return MSG_JOB_PAGE_ENDED_DONE;
+    }
+    return job->state == JOB_ENDED ? MSG_JOB_PAGE_ENDED_OFF : MSG_JOB_PAGE_ENDED_OTHER;
+}
+
 /* The link may have been forwarded, so this page says nothing about the request. A job that was
  * stopped because its kind became confidential looks like one that was taken back. */
 enum route_next job_page_write_closed(struct job_work *work)
@@ -265,10 +282,5 @@ enum route_next job_page_write_closed(struct job_work *work)
                                   MSG_JOB_PAGE_UNSURE_HINT);
     }
     return public_notice_with(&work->visit, GONE, MSG_JOB_PAGE_ENDED,
-                              work->job.state == JOB_DECLINED    ? MSG_JOB_PAGE_ENDED_DECLINED
-                              : work->job.state == JOB_CONFIRMED ? MSG_JOB_PAGE_ENDED_CONFIRMED
-                              : job_was_done(work->reader.store, &work->job)
-                                  ? MSG_JOB_PAGE_ENDED_DONE
-                              : work->job.state == JOB_ENDED ? MSG_JOB_PAGE_ENDED_OFF
-                                                             : MSG_JOB_PAGE_ENDED_OTHER);
+                              explain_end(work->reader.store, &work->job));
 }

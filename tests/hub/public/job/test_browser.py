@@ -177,6 +177,8 @@ class BrowserTest(JobTest, FormTest):
         self.finish()
         self.confirm()
         self.assert_ended(link.lower() + "。", "已经确认办好了")
+        self.hub.ctl("request", self.ticket, "redo", "--by", "wang", "--note", "又漏了")
+        self.assert_ended(link, "驿站重新办了")
 
     def read_at_the_kiosk(self, words):
         tree = self.kiosk.scan_until(self.resident, lambda tree: words in tree.text())
