@@ -70,6 +70,30 @@ static void test_two_scans(struct world *world)
     CHECK(lookup->ticket.is_latest);
 }
 
+static void test_only_news_that_is_shown_is_confirmed(struct world *world)
+{
+    enum { SHOWN, LOST, TOO_LATE, CASES };
+    char number[TICKET_SIZE], news[200];
+    number_make(1, 33, number);
+    (void)snprintf(news, sizeof news,
+                   "{\"ticket\":{\"ticket\":\"%s\",\"kind\":\"booking\",\"programme\":\"fair\","
+                   "\"state\":\"booked\"},\"news_at\":77}",
+                   number);
+    for (int how = SHOWN; how < CASES; how++) {
+        struct effects effects = {0};
+        lookup_scan(&world->app, number, "", &(struct effects){0});
+        struct event event = {.kind = EVENT_ANSWERED,
+                              .ask_id = world->app.visit.lookup.ask_id,
+                              .text = how == LOST ? "" : news};
+        if (how == TOO_LATE) {
+            app_home(&world->app);
+        }
+        lookup_answered(&world->app, &event, &effects);
+        CHECK_INT(effects.n, how == SHOWN);
+        CHECK(how != SHOWN || strstr(effects.items[0].text, "\"seen_at\":77") != NULL);
+    }
+}
+
 /* A slip that another terminal printed, whose ticket is not known here; by is whose key signs. */
 static void scan_slip_of(struct world *world, enum ticket_kind kind, int64_t number,
                          uint32_t random, const struct kiosk_keys *by)
@@ -277,6 +301,7 @@ int main(void)
     test_a_request_on_its_way(world);
     test_a_ticket_of_another_station(world);
     test_long_words(world);
+    test_only_news_that_is_shown_is_confirmed(world);
     world_close(world);
     free(world);
     return check_done();

@@ -49,11 +49,12 @@ static unsigned compare_requests(const struct ticket_terms *known, const struct 
     bool is_open = truth->state == TERMS_OPEN, has_visit = truth->visit_at != 0;
     bool has_result = !is_open && known->state != truth->state &&
                       (known->state != TERMS_FINISHED || truth->state != TERMS_DONE);
+    bool is_reopened = is_open && (known->state == TERMS_DONE || known->state == TERMS_UNDONE);
     bool is_later = is_open && !has_visit && known->due_at != 0 &&
                     day_of_instant(truth->due_at - 1) > day_of_instant(known->due_at - 1);
     bool has_other_visit =
         known->visit_at != truth->visit_at || known->visit_until != truth->visit_until;
-    return (has_result ? TERM_STATE : 0U) | (is_later ? TERM_DUE : 0U) |
+    return (has_result || is_reopened ? TERM_STATE : 0U) | (is_later ? TERM_DUE : 0U) |
            (has_other_visit ? TERM_VISIT : 0U) |
            (has_visit && known->passwords < truth->passwords ? TERM_PASSWORD : 0U) |
            (known->replies < truth->replies ? TERM_REPLIES : 0U);

@@ -604,6 +604,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_55_sensor_gaps, format_55_slips},
     {format_56_roles, format_56_news},
     {format_57_use},
+    {format_58_tellings},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

@@ -118,6 +118,8 @@ extern const char format_56_roles[];
 extern const char format_56_news[];
 /* The parts of format 57. */
 extern const char format_57_use[];
+/* The parts of format 58. */
+extern const char format_58_tellings[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char *const report_views[]; /* ends with NULL */

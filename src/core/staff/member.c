@@ -283,18 +283,20 @@ static bool find_refused_booking(struct store *store, const struct member *membe
 static bool read_facts(struct store *store, const struct member *member, const char *ticket,
                        struct matter_facts *out)
 {
-    struct query *query =
-        db_query(store->db,
-                 "SELECT 0, r.kind, r.owner, r.grid, k.station, r.state, (SELECT count(*)"
-                 "  FROM alarm a WHERE a.ticket = r.ticket AND a.ticket <> ''"
-                 "  AND (a.closed_at = 0 OR a.is_discreet <> 0)" /* Taking a cry closes it. */
-                 "  AND (a.taken_by = ?2 OR ?3 <> 0) AND a.is_by_link = 0)"
-                 " + CASE WHEN " CALL_BACK_IS_OWED " THEN CAST((" CALL_BACK_HOLDER
-                 " = ?2 OR ?3 <> 0) AS INTEGER) ELSE 0 END FROM request r"
-                 " LEFT JOIN kiosk k ON k.id = r.kiosk WHERE r.ticket = ?1"
-                 " UNION ALL SELECT 1, b.programme, '', '', '', '', 0 FROM booking b"
-                 " WHERE b.ticket = ?1",
-                 "ssi", ticket, member != NULL ? member->id : "", (int64_t)(member == NULL));
+    struct query *query = db_query(
+        store->db,
+        "SELECT 0, r.kind, r.owner, r.grid, k.station, r.state, (SELECT count(*)"
+        "  FROM alarm a WHERE a.ticket = r.ticket AND a.ticket <> ''"
+        "  AND (a.closed_at = 0 OR a.is_discreet <> 0)" /* Taking a cry closes it. */
+        "  AND (a.taken_by = ?2 OR ?3 <> 0) AND a.is_by_link = 0)"
+        " + CASE WHEN " CALL_BACK_IS_OWED " THEN CAST((" CALL_BACK_HOLDER
+        " = ?2 OR ?3 <> 0) AS INTEGER) ELSE 0 END"
+        " + CASE WHEN r.closed_at IS NULL THEN 0 ELSE (SELECT count(*) FROM holder_terms h"
+        "  WHERE h.ticket = r.ticket AND h.caller <> '' AND (h.caller = ?2 OR ?3 <> 0)) END"
+        " FROM request r LEFT JOIN kiosk k ON k.id = r.kiosk WHERE r.ticket = ?1"
+        " UNION ALL SELECT 1, b.programme, '', '', '', '', 0 FROM booking b"
+        " WHERE b.ticket = ?1",
+        "ssi", ticket, member != NULL ? member->id : "", (int64_t)(member == NULL));
     if (!query_next(query)) {
         return false;
     }

@@ -24,7 +24,6 @@
 
 /* A request may have a spoken note in its envelope, so not as many are held in memory. */
 enum { REQUESTS_MAX = 400, REQUEST_KEPT_S = 30 * DAY_S };
-enum { TRIES_MAX = 3 };
 
 #define BOOKING_COLUMNS                                                                            \
     "SELECT 0, b.ticket, b.programme, " BOOKING_SHOWN_WORD                                         \
@@ -197,8 +196,11 @@ enum {
 };
 
 /* Every staff page runs this, so other stations' requests are left out before the further joins,
- * and subqueries run only for the rows that need them. A refused booking has only its op. */
-static struct query *query_listed(struct store *store, const char *station, instant now)
+ * and subqueries run only for the rows that need them. A refused booking has only its op.
+ * Unless `caller` is "", only the closed requests whose news that member is to tell are selected.
+ */
+static struct query *query_listed(struct store *store, const char *station, const char *caller,
+                                  instant now)
 {
     return db_query(
         store->db,
@@ -213,8 +215,9 @@ static struct query *query_listed(struct store *store, const char *station, inst
         " LEFT JOIN kiosk k ON k.id = r.kiosk CROSS JOIN ticket t"
         " ON t.op = coalesce(r.op, (SELECT min(f.op) FROM ticket f WHERE f.number = h.ticket))"
         " LEFT JOIN booking b ON b.op = t.op LEFT JOIN envelope e ON e.op = t.op"
-        " WHERE " HEARD_IS_LISTED " AND (k.station = ?2 OR r.op IS NULL OR ?2 = '')",
-        "is", now - now % HOUR_S, station);
+        " WHERE " HEARD_IS_LISTED " AND (k.station = ?2 OR r.op IS NULL OR ?2 = '')"
+        " AND (?3 = '' OR (r.closed_at IS NOT NULL AND " HEARD_CALLER " = ?3))",
+        "iss", now - now % HOUR_S, station, caller);
 }
 
 /* A row with what decides its place in the list. */
@@ -264,6 +267,13 @@ static bool take_booking(struct store *store, struct query *query, instant now,
     return row->truth.state != TERMS_GONE && (!row->is_over || (row->has_phone && has_mattered));
 }
 
+/* The time that the news was about has passed. A reply or a result has no such time. */
+static bool is_moot(const struct concerned_row *row)
+{
+    return row->is_over &&
+           (!row->is_request || (row->news & (TERM_STATE | TERM_DUE | TERM_REPLIES)) == 0);
+}
+
 /* Returns false if the ticket does not belong on the station's list. */
 static bool take_row(struct store *store, struct query *query, const char *station, instant now,
                      struct listed_row *listed)
@@ -298,8 +308,8 @@ static bool take_row(struct store *store, struct query *query, const char *stati
     if (!str_equal(heard.result, "told") || row->answer_by != 0) {
         str_copy(row->result, sizeof row->result, heard.result);
     }
-    row->is_due =
-        row->is_due && !row->is_told && (heard.tries < TRIES_MAX || row->answer_hours > 0);
+    row->is_given_up = !row->is_told && heard.tries >= TOLD_TRIES_MAX && row->answer_hours == 0;
+    row->is_due = row->is_due && !row->is_told && !(row->is_given_up && is_moot(row));
     return (!row->is_told || heard.shown_at != 0) &&
            (row->is_request ? station[0] == '\0' || str_equal(station, query_text(query, STATION))
                             : member_expects(store, row->ticket, row->programme, station));
@@ -340,12 +350,21 @@ bool guest_is_same_call(const struct concerned_row *a, const struct concerned_ro
     return a->person == b->person && a->answer_hours == 0 && b->answer_hours == 0;
 }
 
-/* A person's offers come after her other rows. People with only past sessions come last. */
+/* People with only past sessions come after the others, and folded people last. */
+static size_t find_rank(const struct concerned_row *row)
+{
+    if (!row->is_due || row->is_given_up) {
+        return 2;
+    }
+    return row->is_over ? 1 : 0;
+}
+
+/* A person's offers come after her other rows. */
 static void sort_by_person(struct listed_row *rows, size_t n)
 {
     qsort(rows, n, sizeof *rows, compare_times);
     for (size_t i = 0; i < n; i++) {
-        rows[i].row.person = 1 + i + (!rows[i].row.is_over && rows[i].row.is_due ? 0 : n);
+        rows[i].row.person = 1 + i + n * find_rank(&rows[i].row);
     }
     qsort(rows, n, sizeof *rows, compare_holders);
     for (size_t first = 0, end = 0; first < n; first = end) {
@@ -365,11 +384,13 @@ static size_t keep_due(struct concerned_row *rows, size_t n, bool keeps_told)
 {
     size_t kept = 0;
     for (size_t first = 0, end = 0; first < n; first = end) {
-        bool is_due = false;
+        bool is_due = false, is_to_ring = false;
         for (; end < n && rows[end].person == rows[first].person; end++) {
             is_due = is_due || rows[end].is_due;
+            is_to_ring = is_to_ring || (rows[end].is_due && !rows[end].is_given_up);
         }
         for (size_t i = first; i < end; i++) {
+            rows[i].is_folded = is_due && !is_to_ring;
             if (rows[i].is_told ? keeps_told : is_due) {
                 rows[kept++] = rows[i];
             }
@@ -378,12 +399,13 @@ static size_t keep_due(struct concerned_row *rows, size_t n, bool keeps_told)
     return kept;
 }
 
-size_t guest_changed(struct store *store, const char *station, instant now,
-                     struct concerned_row **out)
+/* Returns the number of the rows, in the order of their people. The caller frees *out. */
+static size_t read_listed(struct store *store, const char *station, const char *caller, instant now,
+                          struct concerned_row **out)
 {
     struct buf found = {0};
     struct listed_row one;
-    for (struct query *query = query_listed(store, station, now); query_next(query);) {
+    for (struct query *query = query_listed(store, station, caller, now); query_next(query);) {
         if (take_row(store, query, station, now, &one)) {
             buf_append(&found, &one, sizeof one);
         }
@@ -398,7 +420,26 @@ size_t guest_changed(struct store *store, const char *station, instant now,
         (*out)[i] = rows[i].row;
     }
     buf_fini(&found);
+    return n;
+}
+
+size_t guest_changed(struct store *store, const char *station, instant now,
+                     struct concerned_row **out)
+{
+    size_t n = read_listed(store, station, "", now, out);
     return keep_due(*out, n, true);
+}
+
+size_t guest_list_own_calls(struct store *store, const char *member, instant now,
+                            struct concerned_row **out)
+{
+    size_t kept = 0, n = read_listed(store, "", member, now, out);
+    for (const struct concerned_row *row = *out; row < *out + n; row++) {
+        if (!row->is_given_up || !is_moot(row)) {
+            (*out)[kept++] = *row;
+        }
+    }
+    return kept;
 }
 
 void guest_prepare_rights(struct store *store, struct concerned_row *rows, size_t n)
@@ -447,6 +488,33 @@ size_t guest_count_people(const struct concerned_row *rows, size_t n)
         people += i == 0 || rows[i].person != rows[i - 1].person;
     }
     return people;
+}
+
+size_t guest_count_untold(struct store *store, const struct member *member, instant now)
+{
+    struct concerned_row *rows = NULL;
+    size_t n = guest_changed(store, member->station, now, &rows);
+    size_t people = guest_count_people(rows, guest_keep_untold(store, member, rows, n));
+    free(rows);
+    return people;
+}
+
+const struct guest_unaware *guest_list_unaware(struct store *store, const char *session,
+                                               struct arena *arena)
+{
+    enum { UNAWARE_TICKET, UNAWARE_TRIES };
+    const struct guest_unaware *first = NULL;
+    struct query *row = db_query(store->db,
+                                 "SELECT h.ticket, h.tries FROM booking b CROSS JOIN holder_terms h"
+                                 " ON h.ticket = b.ticket WHERE b.session = ?1 AND h.since <> 0",
+                                 "s", session);
+    while (query_next(row)) {
+        struct guest_unaware *one = arena_alloc(arena, sizeof *one);
+        *one = (struct guest_unaware){arena_strdup(arena, query_text(row, UNAWARE_TICKET)),
+                                      query_int(row, UNAWARE_TRIES) >= TOLD_TRIES_MAX, first};
+        first = one;
+    }
+    return first;
 }
 
 /* ---- telling ---- */

@@ -58,6 +58,9 @@ size_t guest_others(struct store *store, const char *station, instant now, struc
 bool guest_find(struct store *store, const char *ticket, struct arena *arena,
                 struct guest_row *out);
 
+/* After so many unanswered calls, a person is folded away on the list of people to tell. */
+enum { TOLD_TRIES_MAX = 3 };
+
 /* One ticket on the list of people to tell. */
 struct concerned_row {
     char ticket[TICKET_SIZE];
@@ -70,8 +73,10 @@ struct concerned_row {
     bool is_told;    /* Nothing is left to tell her. */
     bool is_private; /* Its programme is confidential, or no longer known. */
     bool has_phone;
-    int64_t holder; /* equal for the tickets of one phone number, or else of one slip */
-    size_t person;  /* from 1; the rows of one person follow each other */
+    bool is_given_up; /* TOLD_TRIES_MAX calls about this news have gone unanswered. */
+    bool is_folded;   /* That holds for all the person's rows that are due. */
+    int64_t holder;   /* equal for the tickets of one phone number, or else of one slip */
+    size_t person;    /* from 1; the rows of one person follow each other */
     int32_t seats;
     instant changed_at; /* when the station last changed the ticket's terms */
     char result[12];    /* of the last try to tell her, "" none */
@@ -82,10 +87,15 @@ struct concerned_row {
 };
 /* The tickets whose holders have to be told something, and the coming bookings whose holders were.
  * Urgent news is due at once, and other news after a working day if she can be reached. It stays
- * until three calls have gone unanswered or her number is erased. Without a number, it stays until
- * its time has passed. The caller frees *out. */
+ * until her number is erased. Without a number, or once staff have given up, it stays only until
+ * its time has passed. Folded people come last. The caller frees *out. */
 size_t guest_changed(struct store *store, const char *station, instant now,
                      struct concerned_row **out);
+/* The closed requests whose news this member is to tell, also if it is not due yet. These calls
+ * need a hand-over of their own: an open request takes its call along, and all colleagues have the
+ * calls about bookings. The caller frees *out. */
+size_t guest_list_own_calls(struct store *store, const char *member, instant now,
+                            struct concerned_row **out);
 /* Reads once what guest_keep_untold would otherwise read for each member. */
 void guest_prepare_rights(struct store *store, struct concerned_row *rows, size_t n);
 /* Keeps the rows that are on this member's list, and returns their number. NULL may see all. */
@@ -93,8 +103,19 @@ size_t guest_keep_untold(struct store *store, const struct member *member,
                          struct concerned_row *rows, size_t n);
 /* Returns the number of people who have these rows. */
 size_t guest_count_people(const struct concerned_row *rows, size_t n);
+/* Returns the number of people on this member's list, including the folded ones. */
+size_t guest_count_untold(struct store *store, const struct member *member, instant now);
 /* Whether one result of a call counts for both. An offer of a place needs an answer of its own. */
 bool guest_is_same_call(const struct concerned_row *a, const struct concerned_row *b);
+/* A booking whose holder has yet to learn of a change. */
+struct guest_unaware {
+    const char *ticket;
+    bool is_given_up;
+    const struct guest_unaware *next;
+};
+/* Returns those of a session, or NULL. */
+const struct guest_unaware *guest_list_unaware(struct store *store, const char *session,
+                                               struct arena *arena);
 /* A `max` that is large enough for a list of guests to be whole. */
 size_t guest_room(struct store *store, instant now);
 

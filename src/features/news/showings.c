@@ -13,6 +13,7 @@
 #include "features/booking/guest.h"
 #include "features/news/truth.h"
 #include "features/requests/caller.h"
+#include "features/requests/notes.h"
 
 /* The meta key for the time of the earliest change to a request that showings_catch_up has not
  * processed yet, or 0. That function finds out which residents want a neighbour to bring news. */
@@ -31,14 +32,14 @@ static bool is_late(const struct application *a)
 /* ---- keeping the stored facts of each ticket (state, times, location) up to date ---- */
 
 /* Records some changes to a request as already known to the resident, so that nobody has to report
- * them: those in the bit set `quiet`, a reopening, and the removal of an agreed visit whose time
- * has already come. */
+ * them: those in the bit set `quiet`, a party's return to work that nobody had confirmed, and the
+ * removal of an agreed visit whose time has already come. */
 static void overlook(struct heard *heard, const struct ticket_terms *truth, unsigned quiet,
                      instant now)
 {
     const struct ticket_terms *known = &heard->known;
     bool is_open = truth->state == TERMS_OPEN;
-    quiet |= is_open && known->state != TERMS_OPEN ? TERM_STATE | TERM_DUE : 0;
+    quiet |= is_open && known->state == TERMS_FINISHED ? TERM_STATE | TERM_DUE : 0;
     quiet |= truth->visit_at == 0 && (is_open ? known->visit_until : known->visit_at) <= now
                  ? TERM_VISIT
                  : 0;
@@ -176,9 +177,10 @@ static void note_call(struct application *a, const char *ticket)
     if (!str_equal(result, "unreached") && !str_equal(result, "later")) {
         heard_record(a->store, ticket, TERMS_ALL,
                      seen_at > 0 && seen_at < a->judged_at ? seen_at : a->judged_at);
-        result = "told";
     }
-    heard_note_try(a->store, ticket, result, a->judged_at);
+    heard_note_try(
+        a->store, ticket,
+        (struct heard_try){.op = a->n, .at = a->judged_at, .member = a->body.by, .result = result});
 }
 
 /* When a staff member records a phone call about one ticket, records it also for the resident's
@@ -221,6 +223,23 @@ static void note_telling(struct application *a)
         note_rest_of_call(a);
         note_call(a, a->body.ticket);
     }
+}
+
+/* A member who hands all her work over also gives away the calls about her closed requests. */
+static void pass_own_calls(struct application *a)
+{
+    struct member to;
+    struct concerned_row *rows = NULL;
+    if (!member_find(a->store, a->body.to, &to)) {
+        return;
+    }
+    size_t n = guest_list_own_calls(a->store, a->body.by, a->context->arrived_at, &rows);
+    for (size_t i = 0; i < n; i++) {
+        if (right_to_have(a->store, rows[i].ticket, &to) == REASON_NONE) {
+            heard_pass_call(a->store, rows[i].ticket, to.id);
+        }
+    }
+    free(rows);
 }
 
 /* ---- operations on an existing ticket ---- */
@@ -289,6 +308,11 @@ static void note_op(struct application *a)
     }
     if (a->kind == OP_TELL) {
         note_telling(a);
+    } else if (a->kind == OP_HAND_OVER) {
+        pass_own_calls(a);
+    } else if (a->kind == OP_CALL_BACK &&
+               str_equal(row_text(a->body.json, "result"), CALL_BACK_PASSED)) {
+        heard_pass_call(a->store, a->body.ticket, a->body.to);
     } else if (!op_makes_ticket(a->kind) && a->body.ticket[0] != '\0') {
         note_move(a);
     }

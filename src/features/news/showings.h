@@ -1,6 +1,6 @@
 /* Hub: after every op, stores the true terms of the tickets that it has touched, and records what
- * the op has shown to their holders (core/store/records/heard.h). Looks are no ops, so the kiosk's
- * question and the phone's page record them. Staff pages and reprints record nothing. */
+ * the op has shown to their holders (core/store/records/heard.h). Looks are no ops, so a kiosk's
+ * confirmation and the phone's page record them. Staff pages and reprints record nothing. */
 #ifndef FEATURES_NEWS_SHOWINGS_H
 #define FEATURES_NEWS_SHOWINGS_H
 

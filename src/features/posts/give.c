@@ -274,7 +274,9 @@ bool posts_show_give(struct ledger_call *call, const struct member *whose)
     ledger_title(call, LT(call, MSG_POSTS_GIVE), whose != NULL ? whose->name : NULL);
     call->page.up = whose != NULL ? LP(call, "posts/of/%s", whose->id) : "posts";
     if (giving.works.n == 0) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_POSTS_NO_WORK), NULL);
+        if (!work_put_untold(call, whose)) {
+            ledger_note(call, OUTLINE_INFO, LT(call, MSG_POSTS_NO_WORK), NULL);
+        }
     } else if (giving.receivers_len == 0) {
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_POSTS_NO_RECEIVER), NULL);
     } else if (to == NULL) {

@@ -187,9 +187,10 @@ static bool show_account(struct ledger_call *call, const struct member *account)
     (void)put_mentions(call, mentions, true, true);
     (void)put_mentions(call, mentions, false, true);
     ledger_heading(call, LT(call, MSG_POSTS_WORK));
+    bool has_untold = work_put_untold(call, account);
     if (works.n > 0) {
         work_put_table(call, works, account);
-    } else {
+    } else if (!has_untold) {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_POSTS_NO_WORK), NULL);
     }
     return true;

@@ -28,6 +28,7 @@ struct work {
     const char *holder, *former; /* accounts; "": nobody */
     const char *label, *place;   /* of a resident: only after work_open */
     bool is_of_other_grid;
+    bool is_news; /* This WORK_CALL_BACK only tells the resident the request's news. */
     bool is_note; /* It is a request on the staff's own form, and work_open gives it a title. */
 };
 
@@ -43,6 +44,9 @@ bool posts_find_whose(struct ledger_call *call, const char *id, const struct mem
 /* work.c. `whose` NULL: the files that the manager should review. A manager also gets the files
  * that nobody has had since this account. */
 struct works work_list(struct ledger_call *call, const struct member *whose);
+/* Says how many people are on that account's list 要通知的人, if any. Returns whether there are. */
+bool work_put_untold(struct ledger_call *call, const struct member *whose);
+const char *work_name_kind(const struct ledger_call *call, const struct work *work);
 void work_open(struct ledger_call *call, struct work *work);
 /* Makes a row that a kiosk can show without its columns. */
 struct outline_part work_make_row(struct ledger_call *call, struct work *work);

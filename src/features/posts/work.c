@@ -1,5 +1,7 @@
 /* Lists and shows the work that an account can hand over to another: requests, calls, residents in
  * its care, and a warden's building. */
+#include <stdlib.h>
+
 #include <jansson.h>
 
 #include "base/str.h"
@@ -9,10 +11,12 @@
 #include "core/domain/request_sql.h"
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/households.h"
+#include "core/i18n/msg/news.h"
 #include "core/i18n/msg/teams.h"
 #include "core/staff/member.h"
 #include "core/store/database/colleagues.h"
 #include "core/store/internal.h"
+#include "features/booking/guest.h"
 #include "features/care/page.h"
 #include "features/care/steward.h"
 #include "features/care/task.h"
@@ -81,6 +85,39 @@ static void add_requests(struct ledger_call *call, const char *holder, size_t mo
                                      !request_is_discreet(call->catalogue, kind)};
     }
     query_end(query);
+}
+
+static bool has_work(struct works works, const char *id)
+{
+    for (size_t i = 0; i < works.n; i++) {
+        if (str_equal(works.all[i].id, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Appends the calls that tell the news of closed requests. A call back includes such a call. */
+static void add_news_calls(struct ledger_call *call, const char *holder,
+                           const struct concerned_row *rows, size_t n, struct works *out)
+{
+    for (const struct concerned_row *row = rows; row < rows + n; row++) {
+        struct right_matter matter;
+        if (has_work(*out, row->ticket) ||
+            !member_matter(call->store, call->member, row->ticket, &matter) ||
+            !member_may(call->member->role, RIGHT_OPEN_REQUEST, &matter)) {
+            continue;
+        }
+        char *number = arena_alloc(call->arena, NUMBER_SHOWN_SIZE);
+        number_show(row->ticket, number);
+        out->all[out->n++] = (struct work){.kind = WORK_CALL_BACK,
+                                           .id = arena_strdup(call->arena, row->ticket),
+                                           .holder = holder,
+                                           .former = "",
+                                           .label = read_title(call, row->ticket, row->programme),
+                                           .place = number,
+                                           .is_news = true};
+    }
 }
 
 static struct works list_charge(struct ledger_call *call, const struct member *warden)
@@ -170,10 +207,18 @@ struct works work_list(struct ledger_call *call, const struct member *whose)
             ? 0
             : (size_t)db_int(call->store->db, 0, "SELECT count(*) FROM (" HELD_REQUESTS ") AS held",
                              "s", whose->id);
-    struct works works = {arena_array(call->arena, requests + files.n + 1, sizeof *works.all), 0};
+    struct concerned_row *news = NULL;
+    size_t news_n =
+        whose != NULL ? guest_list_own_calls(call->store, whose->id, call->now, &news) : 0;
+    size_t room = requests + news_n + files.n;
+    struct works works = {arena_array(call->arena, room + 1, sizeof *works.all), 0};
     if (requests > 0) {
         add_requests(call, whose->id, requests, &works);
     }
+    if (news_n > 0) {
+        add_news_calls(call, whose->id, news, news_n, &works);
+    }
+    free(news);
     for (size_t k = 0; k < sizeof order / sizeof order[0]; k++) {
         for (const struct care_pairing *file = files.all; file < files.all + files.n; file++) {
             if (is_listed(call, file, whose, order[k])) {
@@ -187,7 +232,7 @@ struct works work_list(struct ledger_call *call, const struct member *whose)
         }
     }
     if (whose != NULL) {
-        add_calls(call, whose->id, requests + files.n, &works);
+        add_calls(call, whose->id, room, &works);
     }
     return works;
 }
@@ -236,8 +281,28 @@ void work_open(struct ledger_call *call, struct work *work)
 
 /* ---- showing ---- */
 
-static const char *name_kind(const struct ledger_call *call, const struct work *work)
+bool work_put_untold(struct ledger_call *call, const struct member *whose)
 {
+    bool has_list = whose != NULL && whose->is_active && member_role_is_staff(whose->role) &&
+                    catalogue_is_for(whose->station, call->station);
+    size_t n = has_list ? guest_count_untold(call->store, whose, call->now) : 0;
+    if (n > 0) {
+        ledger_add(call,
+                   (struct outline_part){.kind = OUTLINE_ROW,
+                                         .id = "posts.untold",
+                                         .icon = "phone",
+                                         .label = LF(call, MSG_UNTOLD_LEFT, LN(call, (int64_t)n)),
+                                         .line = LT(call, MSG_UNTOLD_LEFT_LINE),
+                                         .go = call->is_browser ? LEDGER_TO_WEB "/tell" : NULL});
+    }
+    return n > 0;
+}
+
+const char *work_name_kind(const struct ledger_call *call, const struct work *work)
+{
+    if (work->is_news) {
+        return LT(call, MSG_UNTOLD_OWN_CALL);
+    }
     static const char *const words[] = {"request", "call_back", "file", "building", "elder"};
     return work->kind == WORK_DAY_OFF ? LT(call, MSG_DAY_OFF_TITLE)
                                       : text_word(call->lang, "posts_kind", words[work->kind]);
@@ -253,7 +318,7 @@ struct outline_part work_make_row(struct ledger_call *call, struct work *work)
     return (struct outline_part){
         .kind = OUTLINE_ROW,
         .label = work->label,
-        .line = care_join(call, care_join(call, name_kind(call, work), work->place), former),
+        .line = care_join(call, care_join(call, work_name_kind(call, work), work->place), former),
         .tag = is_free                  ? LT(call, MSG_CARE_NO_STEWARD)
                : work->is_of_other_grid ? LT(call, MSG_POSTS_OTHER_GRID)
                                         : NULL,
@@ -321,7 +386,7 @@ void work_put_table(struct ledger_call *call, struct works works, const struct m
             row.tag = NULL;
         }
         ledger_add(call, row);
-        ledger_value(call, name_kind(call, work));
+        ledger_value(call, work_name_kind(call, work));
         ledger_value(call, work->place);
         ledger_value(call, name_account(call, work->former));
         ledger_add(call, holder);

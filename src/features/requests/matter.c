@@ -16,6 +16,7 @@
 #include "core/store/internal.h"
 #include "core/store/records/event_kind.h"
 #include "core/store/records/filing.h"
+#include "core/store/records/heard.h"
 #include "core/store/records/promised.h"
 #include "core/store/records/query.h"
 #include "core/store/records/retired.h"
@@ -332,10 +333,13 @@ static bool put_events(const struct reading *r, const struct hub_keys *keys, str
     struct arena arena = {0};
     bool has_words = false;
     const char *separator = "";
-    struct query *query = db_query(store->db,
-                                   "SELECT at, kind, note, turn FROM ticket_event WHERE ticket = ?1"
-                                   " ORDER BY turn",
-                                   "s", r->ticket);
+    struct query *query =
+        db_query(store->db,
+                 "SELECT at, kind, note, turn FROM ticket_event WHERE ticket = ?1"
+                 " UNION ALL SELECT g.at, '" HEARD_STEP "' || g.result, '', o.turn"
+                 " FROM telling g JOIN op o ON o.n = g.op WHERE g.ticket = ?1"
+                 " ORDER BY 4",
+                 "s", r->ticket);
     buf_puts(out, ",\"events\":[");
     while (query_next(query)) {
         buf_printf(out, "%s{\"at\":%lld", separator, (long long)query_int(query, 0));

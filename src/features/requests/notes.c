@@ -6,6 +6,7 @@
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "core/store/records/heard.h"
 #include "features/requests/attachments.h"
 #include "features/requests/hints.h"
 #include "features/requests/reply_page.h"
@@ -60,6 +61,15 @@ static bool has_right(struct application *a)
            request_notes_may_write(member.role, a->kind, &request);
 }
 
+/* The call that tells a closed request's news is handed over like a call back. */
+static bool has_untold_result(struct store *store, const char *ticket)
+{
+    struct heard heard;
+    (void)heard_read(store, ticket, &heard);
+    return heard.news != 0 &&
+           (heard.truth.state == TERMS_DONE || heard.truth.state == TERMS_UNDONE);
+}
+
 static enum reason find_objection(struct application *a)
 {
     const char *result = row_text(a->body.json, "result");
@@ -88,7 +98,9 @@ static enum reason find_objection(struct application *a)
         !str_equal(result, CALL_BACK_UNREACHABLE)) {
         return REASON_BAD_BODY;
     }
-    return needs_call_back(a->store, a->body.ticket) ? REASON_NONE : REASON_NOT_ALLOWED_NOW;
+    bool is_owed = needs_call_back(a->store, a->body.ticket) ||
+                   (is_passed && has_untold_result(a->store, a->body.ticket));
+    return is_owed ? REASON_NONE : REASON_NOT_ALLOWED_NOW;
 }
 
 static void decide(struct application *a)

@@ -232,8 +232,21 @@ static void send_question(struct app *app, enum lookup_by by, struct effects *ef
 
 /* ---- by slip and number ---- */
 
-/* A hub learns from the question that the holder has looked. A kiosk that is its own hub asks
- * nobody, so it tells its worker, which takes one question at a time. */
+/* Tells the hub that the holder has been shown its answer of that time. Nothing waits for the
+ * reply: if this is lost, staff only ring her needlessly. */
+static void confirm_look(struct app *app, instant news_at, struct effects *effects)
+{
+    struct lookup *lookup = &app->visit.lookup;
+    (void)snprintf(
+        lookup->question, sizeof lookup->question,
+        "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\",\"staff\":\"\",\"seen_at\":%lld}",
+        lookup->ticket.number, lookup->ticket.token, (long long)news_at);
+    effects_add(effects, &(struct effect){
+                             .kind = EFFECT_ASK, .arg = app_number(app), .text = lookup->question});
+}
+
+/* A kiosk that is its own hub asks nobody, so it tells its worker that the holder has looked. The
+ * worker takes one question at a time. */
 static void note_look(struct app *app, struct effects *effects)
 {
     struct lookup *lookup = &app->visit.lookup;
@@ -669,8 +682,15 @@ void lookup_answered(struct app *app, const struct event *event, struct effects 
     } else {
         lookup->ticket.is_latest = false; /* nobody has answered */
     }
+    instant news_at = row_int(answer, "news_at");
     json_decref(answer);
-    if (lookup->is_late) {
+    bool is_news_shown = news_at != 0 && app_location(app)->screen == SCREEN_TICKET &&
+                         (lookup->state == LOOKUP_FOUND || lookup->state == LOOKUP_LOST);
+    if (is_news_shown && lookup->is_late) {
+        ask_hub(app, effects); /* She is still there, so the newer answer counts. */
+    } else if (is_news_shown) {
+        confirm_look(app, news_at, effects);
+    } else if (lookup->is_late) {
         lookup_follow(app, effects);
     }
 }

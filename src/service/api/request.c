@@ -7,6 +7,7 @@
 #include "core/staff/member.h"
 #include "core/store/body.h"
 #include "core/store/envelopes/typed.h"
+#include "core/store/records/heard.h"
 #include "core/store/records/retired.h"
 #include "features/consent/agreement.h"
 #include "features/jobs/job_sql.h"
@@ -82,7 +83,7 @@ static bool is_internal(const char *step)
            str_equal(step, op_kind_word(OP_JOB_REMIND)) || str_equal(step, JOB_STEP_TOLD) ||
            str_equal(step, op_kind_word(OP_JOB_SHOW)) ||
            str_equal(step, op_kind_word(OP_JOB_LOOK)) ||
-           str_starts(step, op_kind_word(OP_CALL_BACK));
+           str_starts(step, op_kind_word(OP_CALL_BACK)) || str_starts(step, HEARD_STEP);
 }
 
 /* Words that others typed are personal, so they are there only with `is_personal`, unless they are

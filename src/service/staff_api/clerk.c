@@ -135,6 +135,8 @@ static void take_list(struct clerk *clerk, const json_t *answer)
     clerk->bad_ratings = row_int(answer, "bad_ratings");
     clerk->calls_more = 0;
     clerk->to_tell = row_int(answer, "to_tell");
+    clerk->untold = row_int(answer, "untold");
+    clerk->own_calls = row_int(answer, "own_calls");
     troubles_take(answer, &clerk->troubles);
     clerk->shelf.sums = shelf_take_sums(answer);
     json_array_foreach(json_object_get(answer, "matters"), i, row)
@@ -385,6 +387,7 @@ static void take_concerned(struct clerk *clerk, const json_t *answer)
                                        .is_request = row_int(row, "is_request") != 0,
                                        .has_phone = row_int(row, "has_phone") != 0,
                                        .is_over = row_int(row, "is_over") != 0,
+                                       .is_folded = row_int(row, "is_folded") != 0,
                                        .is_same_call = row_int(row, "is_same_call") != 0,
                                        .seats = (int32_t)row_int(row, "seats"),
                                        .answer_hours = (int32_t)row_int(row, "answer_hours"),

@@ -93,7 +93,7 @@ struct clerk_concerned {
     bool is_same_call; /* as the row before it */
     char result[12];   /* of the last try */
     instant starts_at, tried_at;
-    bool is_request, has_phone, is_over;
+    bool is_request, has_phone, is_over, is_folded;
     int32_t seats;
     int32_t answer_hours; /* of an offer from the waiting list (features/booking/guest.h), else 0 */
     instant answer_by;
@@ -187,8 +187,9 @@ struct clerk {
     struct clerk_call calls[CLERK_CALLS_MAX];
     int calls_n;
     int64_t matters_more, to_ring_more, calls_more; /* left out of the two lists above */
-    int64_t bad_ratings; /* that wait for a call; -1: unknown while offline */
-    int64_t to_tell;     /* how many have to be told of a change; 0 from an older hub */
+    int64_t bad_ratings;       /* that wait for a call; -1: unknown while offline */
+    int64_t to_tell;           /* how many have to be told of a change; 0 from an older hub */
+    int64_t untold, own_calls; /* as in untold_put_for_hand_over */
     struct troubles troubles;
 
     bool has_guests;

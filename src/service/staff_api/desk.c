@@ -438,6 +438,9 @@ static void put_answer(const struct desk *desk, const json_t *question, struct a
         put_int(out, "matters_more", more.open);
         put_int(out, "to_ring_more", more.to_ring);
         put_int(out, "bad_ratings", matter_count_bad_ratings(desk->store, &desk->member));
+        if (desk->access == NULL) {
+            untold_put_for_hand_over(desk, out);
+        }
         put_overview(desk, &asker, question, out);
     } else if (str_equal(what, "overview")) {
         buf_puts(out, "{\"matters\":null");

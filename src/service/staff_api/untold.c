@@ -141,7 +141,9 @@ static void add_details(struct sentence *s, const struct concerned_row *row)
 static void add_request(struct sentence *s, const struct concerned_row *row)
 {
     const struct ticket_terms *known = &row->known, *truth = &row->truth;
-    if ((row->news & TERM_STATE) != 0) {
+    if ((row->news & TERM_STATE) != 0 && truth->state == TERMS_OPEN) {
+        ADD_PLAIN(s, MSG_UNTOLD_REOPENED);
+    } else if ((row->news & TERM_STATE) != 0) {
         ADD_PLAIN(s, truth->state == TERMS_DONE       ? MSG_UNTOLD_DONE
                      : truth->state == TERMS_FINISHED ? MSG_UNTOLD_FINISHED
                                                       : MSG_UNTOLD_UNDONE);
@@ -217,6 +219,7 @@ static void put_row(const struct desk *desk, const struct concerned_row *row, st
     put_int(out, "is_request", row->is_request);
     put_int(out, "is_private", row->is_private);
     put_int(out, "is_over", row->is_over);
+    put_int(out, "is_folded", row->is_folded);
     put_int(out, "was_at", find_former_time(row));
     put_int(out, "starts_at", row->answer_hours != 0 ? row->truth.starts_at : row->truth.comes_at);
     put_int(out, "is_called_off", row->truth.off == TERMS_OFF);
@@ -273,6 +276,16 @@ void untold_put(const struct desk *desk, struct access_shown *named, struct buf 
     free(rows);
 }
 
+void untold_put_for_hand_over(const struct desk *desk, struct buf *out)
+{
+    struct concerned_row *rows = NULL;
+    struct untold_count count = untold_count_people(desk);
+    put_int(out, "untold", (int64_t)(count.to_ring + count.folded));
+    put_int(out, "own_calls",
+            (int64_t)guest_list_own_calls(desk->store, desk->member.id, desk->now, &rows));
+    free(rows);
+}
+
 /* ---- the notes that staff have written for the resident ---- */
 
 static bool is_untold(const struct concerned_row *row, const struct ticket_view *view, size_t i)
@@ -285,12 +298,13 @@ static bool is_untold(const struct concerned_row *row, const struct ticket_view 
     if (str_equal(kind, op_kind_word(OP_REPLY))) {
         return later < view->unread;
     }
+    bool has_result = (row->news & TERM_STATE) != 0 && row->truth.state != TERMS_OPEN;
     bool is_result =
         row->truth.state == TERMS_UNDONE
             ? str_equal(kind, "refuse") || str_equal(kind, EVENT_REFERRAL)
             : str_equal(kind, row->truth.state == TERMS_DONE ? "done" : JOB_EVENT_FINISHED);
-    return later == 0 && (((row->news & TERM_STATE) != 0 && is_result) ||
-                          ((row->news & TERM_DUE) != 0 && str_equal(kind, "delay")));
+    return later == 0 &&
+           ((has_result && is_result) || ((row->news & TERM_DUE) != 0 && str_equal(kind, "delay")));
 }
 
 static void add_words(const struct desk *desk, const struct concerned_row *row, enum lang lang,

@@ -9,11 +9,20 @@
 
 struct concerned_row;
 
+/* The people on the member's list. Only those to ring make a reminder. */
+struct untold_count {
+    size_t to_ring, folded;
+};
+struct untold_count untold_count_people(const struct desk *desk);
+/* Appends what a kiosk's 交接班 has to hand over: "untold", the number of all those people, and
+ * "own_calls", that of guest_list_own_calls. */
+void untold_put_for_hand_over(const struct desk *desk, struct buf *out);
+
 /* All that the holder must hear, apart from the words of replies. */
 const char *untold_say(const struct desk *desk, const struct concerned_row *row, enum lang lang,
                        struct arena *arena);
 /* {"concerned":[{ticket title say is_request is_private seats has_phone result tried_at starts_at
- *                changed_at answer_hours answer_by is_over is_same_call}…],
+ *                changed_at answer_hours answer_by is_over is_folded is_same_call}…],
  *  "more":N, "seen_at", "to"}
  * There is a row for each ticket. "more" counts people, and the last two fields are for OP_TELL.
  * Unless `named` is NULL, the first row of a call also has its "guest", as from guests_put_one. */

@@ -9,6 +9,7 @@
 #include "features/booking/guest.h"
 #include "service/staff_api/guests.h"
 #include "service/staff_api/news.h"
+#include "service/staff_api/untold.h"
 
 /* A shorter list is read anew after each commit, which costs less than checking it. */
 enum { LONG_LIST = 40 };
@@ -76,13 +77,24 @@ static const struct untold_memo *recall_rows(const struct desk *desk)
     return *slot;
 }
 
-size_t guests_count_concerned(const struct desk *desk)
+struct untold_count untold_count_people(const struct desk *desk)
 {
+    struct untold_count count = {.to_ring = 0};
     const struct untold_memo *memo = recall_rows(desk);
     struct concerned_row *rows = xalloc((memo->n + 1) * sizeof *rows);
     memcpy(rows, memo->rows, memo->n * sizeof *rows);
-    size_t people =
-        guest_count_people(rows, guest_keep_untold(desk->store, &desk->member, rows, memo->n));
+    size_t n = guest_keep_untold(desk->store, &desk->member, rows, memo->n);
+    for (size_t i = 0; i < n; i++) {
+        if (i == 0 || rows[i].person != rows[i - 1].person) {
+            count.folded += rows[i].is_folded;
+            count.to_ring += !rows[i].is_folded;
+        }
+    }
     free(rows);
-    return people;
+    return count;
+}
+
+size_t guests_count_concerned(const struct desk *desk)
+{
+    return untold_count_people(desk).to_ring;
 }

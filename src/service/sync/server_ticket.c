@@ -216,6 +216,17 @@ static void put_code(struct handling *h, const char *number, const char *token, 
     put_text(out, "code", code);
 }
 
+/* The kiosk has shown the holder its answer of that time. An answer that was lost on the way, or
+ * that came after she had left, has told her nothing. */
+static void record_look(struct handling *h, const char *number, bool has_slip, struct buf *out)
+{
+    instant seen_at = wire_int(h->body, "seen_at", 0), now = now_of(h);
+    if (has_slip && !h->call->is_disk_full) {
+        heard_record(h->server->store, number, TERMS_ALL, seen_at < now ? seen_at : now);
+    }
+    buf_puts(out, "{}");
+}
+
 void server_ask_ticket(struct handling *h, struct buf *out)
 {
     uint32_t code = 0;
@@ -236,13 +247,18 @@ void server_ask_ticket(struct handling *h, struct buf *out)
         return;
     }
     bool has_code = proof == PROOF_GENUINE;
+    bool has_slip = has_code || is_date_of_scanned_slip(h, number);
+    if (wire_int(h->body, "seen_at", 0) > 0) {
+        record_look(h, number, has_slip, out);
+        return;
+    }
     const char *staff = wire_text(h->body, "staff");
     const struct number_claim claim = bare_number_read_claim(h->body);
     struct number_rights rights = {.shows_details = true, .may_move = true};
     if (has_code) {
         (void)str_copy(h->session->scanned, sizeof h->session->scanned, number);
         h->session->scanned_at = now_of(h);
-    } else if (!is_date_of_scanned_slip(h, number) &&
+    } else if (!has_slip &&
                !bare_number_find_rights(h->server->store, number, staff, claim, &rights)) {
         /* `number` has no ticket, which happens if a slip books several dates and the first was
          * refused. The slip's earliest remaining date then decides what the visitor may see. */
@@ -254,9 +270,9 @@ void server_ask_ticket(struct handling *h, struct buf *out)
     }
     buf_puts(out, "{\"ticket\":");
     put_ticket(h, number, has_code, rights, out);
-    if ((has_code || is_date_of_scanned_slip(h, number)) && staff[0] == '\0' &&
-        wire_int(h->body, "unattended", 0) == 0 && !h->call->is_disk_full) {
-        heard_record(h->server->store, number, TERMS_ALL, now_of(h));
+    if (has_slip && staff[0] == '\0' && wire_int(h->body, "unattended", 0) == 0 &&
+        heard_awaits_look(h->server->store, number)) {
+        put_int(out, "news_at", now_of(h));
     }
     buf_puts(out, ",\"dates\":");
     if (rights.shows_details) {

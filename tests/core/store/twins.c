@@ -16,7 +16,7 @@ static const char always_allowed[] =
     /* The log, its places, and the records of who has made how many ops. */
     "op audit account_use counted_change ticket_event.turn care_entry.turn care_event.turn"
     /* The means of replication, whose result is compared at the kiosk. */
-    " feed meta run holder_terms former_terms vault_row vault_key vault_reader"
+    " feed meta run holder_terms former_terms telling vault_row vault_key vault_reader"
     " kiosk.incarnation kiosk.last_seq kiosk.chain kiosk.last_contact"
     /* A rota that was in force for a while stays on record. */
     " rota_version"

@@ -149,11 +149,13 @@ static void test_three_unanswered_calls(struct stage *s)
     const char *ticket = book(s, YOGA, MOBILE, "");
     plan(s, "15:00", "大厅", "");
     for (int i = 0; i < 3; i++) {
-        CHECK_INT(to_phone(s), 1);
+        CHECK(!the_one(s).is_folded);
         act(s, OP_TELL, ticket, UNREACHED);
+        s->world.clock.wall += HOUR_S;
     }
-    CHECK_INT(to_phone(s), 0);
+    CHECK(the_one(s).is_folded);
     plan(s, "16:00", "大厅", "");
+    CHECK(!the_one(s).is_folded);
     CHECK_INT(the_one(s).known.comes_at, at(3, 10));
 }
 

@@ -209,6 +209,148 @@ static void test_a_month_has_few_rows_a_day(struct stage *s)
     CHECK(rows >= MONTH_DAYS && rows <= 5U * MONTH_DAYS);
 }
 
+/* ---- unanswered calls ---- */
+
+#define UNREACHED ",\"note\":\"unreached\""
+
+/* Each history tries to ring one holder eight times, with gaps around the hour. */
+static void test_nobody_drops_off_untold(struct stage *s)
+{
+    enum { HISTORIES = 12, CALLS_EACH = 8 };
+    static const instant gaps[] = {0, 2, 25L * MINUTE_S, HOUR_S - 2, HOUR_S - 1, HOUR_S};
+    uint64_t random = 7;
+    int folded = 0;
+    for (int history = 0; history < HISTORIES; history++) {
+        char session[CONTENT_ID_SIZE];
+        s->world.clock.wall = at(3 * history, 9);
+        session_id_make("yoga", day_of_instant(at(3 * history + 2, 0)), -1, session);
+        const char *ticket = book(s, session, MOBILE, "");
+        set_session(s, OP_SESSION_OFF, session);
+        instant counted_at = 0;
+        int counted = 0;
+        for (int call = 0; call < CALLS_EACH; call++) {
+            (void)happens(&random, 0);
+            s->world.clock.wall += gaps[(random >> 33) % (sizeof gaps / sizeof gaps[0])];
+            act(s, OP_TELL, ticket, UNREACHED);
+            if (s->world.clock.wall - counted_at >= HOUR_S) {
+                counted_at = s->world.clock.wall;
+                counted++;
+            }
+            const char *list = read_list(s);
+            CHECK(HAS(list, ticket));
+            CHECK_INT(HAS(list, "\"is_folded\":1"), counted >= 3);
+            CHECK_INT(count_rows(s, "wang"), counted < 3);
+            CHECK_INT(guest_list_unaware(s->store, session, &s->arena)->is_given_up, counted >= 3);
+        }
+        struct heard_try *tries = NULL;
+        CHECK_INT(heard_list_tries(s->store, ticket, &s->arena, &tries), CALLS_EACH);
+        s->world.clock.wall = at(3 * history + 2, 9);
+        CHECK(HAS(read_list(s), ticket));
+        s->world.clock.wall = at(3 * history + 2, 23);
+        CHECK_INT(HAS(read_list(s), ticket), counted < 3); /* The others are owed an apology. */
+        folded += counted >= 3;
+        tell_all(s, ticket);
+        CHECK(guest_list_unaware(s->store, session, &s->arena) == NULL);
+    }
+    CHECK(folded > 0 && folded < HISTORIES);
+}
+
+static void test_a_result_stays_folded_until_it_is_told(struct stage *s)
+{
+    const char *repair = request(s, "repair", MOBILE, "");
+    act(s, OP_TAKE, repair, "");
+    act(s, OP_DONE, repair, ",\"note\":\"x\"");
+    for (int day = 2; day < 5; day++) {
+        s->world.clock.wall = at(day, 10);
+        act(s, OP_TELL, repair, UNREACHED);
+    }
+    s->world.clock.wall = at(20, 10);
+    CHECK(HAS(read_list(s), "\"is_folded\":1"));
+    /* Other news unfolds her, and the one call is in the history of both tickets. */
+    const char *class = book(s, "yoga.2026-12-16", MOBILE, "");
+    set_session(s, OP_SESSION_OFF, "yoga.2026-12-16");
+    CHECK(HAS(read_list(s), repair) && !HAS(read_list(s), "\"is_folded\":1"));
+    tell_all(s, class);
+    CHECK(!HAS(read_list(s), repair));
+    const char *matter = ask_desk(s, FORMAT("{\"what\":\"matter\",\"ticket\":\"%s\"}", repair));
+    const char *tried = strstr(matter, "\"tell_unreached\"");
+    CHECK(tried != NULL && HAS(tried, "\"tell_told\""));
+}
+
+/* ---- handing calls over ---- */
+
+static bool may_open(struct stage *s, const char *member, const char *ticket)
+{
+    struct right_matter matter;
+    struct desk desk = make_desk(s, member);
+    return member_matter(s->store, &desk.member, ticket, &matter) &&
+           member_may(desk.member.role, RIGHT_OPEN_REQUEST, &matter);
+}
+
+static size_t count_own_calls(struct stage *s, const char *member)
+{
+    struct concerned_row *rows = NULL;
+    size_t n = guest_list_own_calls(s->store, member, s->world.clock.wall, &rows);
+    free(rows);
+    return n;
+}
+
+/* A greeter may open only her own requests. A kiosk hands all over, and a browser each row. */
+static void test_the_call_about_a_closed_request_is_handed_over(struct stage *s)
+{
+    struct clerk li, zhao;
+    hire_alone(&s->world, "li", MEMBER_GREETER, "demo", &li);
+    hire_alone(&s->world, "zhao", MEMBER_GREETER, "demo", &zhao);
+    for (int is_by_row = 0; is_by_row < 2; is_by_row++) {
+        const char *ticket = request(s, "repair", MOBILE, "");
+        const char *own = FORMAT("\"ticket\":\"%s\",\"by\":\"li\"", ticket);
+        submit(s, OP_TAKE, FORMAT("{%s}", own), NULL);
+        submit(s, OP_DONE, FORMAT("{%s,\"note\":\"x\"}", own), NULL);
+        CHECK_INT(count_own_calls(s, "li"), 1);
+        CHECK(!may_open(s, "zhao", ticket));
+        if (is_by_row) {
+            submit(s, OP_CALL_BACK, FORMAT("{%s,\"result\":\"passed\",\"to\":\"zhao\"}", own),
+                   NULL);
+        } else {
+            submit(s, OP_HAND_OVER, "{\"by\":\"li\",\"to\":\"zhao\"}", NULL);
+        }
+        CHECK(count_own_calls(s, "li") == 0 && count_own_calls(s, "zhao") == 1);
+        s->world.clock.wall += 4L * DAY_S;
+        CHECK_INT(count_rows(s, "zhao"), 1);
+        tell_all(s, ticket);
+        CHECK(count_own_calls(s, "zhao") == 0 && !may_open(s, "zhao", ticket));
+    }
+}
+
+/* ---- reopening ---- */
+
+static void test_whoever_was_told_done_hears_of_a_reopening(struct stage *s)
+{
+    for (int i = 0; i < 4; i++) {
+        bool is_by_staff = i % 2 == 0, was_told = i < 2;
+        const char *lead = request(s, "repair", MOBILE, "");
+        const char *other = request(s, "repair", "13800000002", "");
+        act(s, OP_MERGE, other, FORMAT(",\"into\":\"%s\"", lead));
+        act(s, OP_TAKE, lead, "");
+        act(s, OP_DONE, lead, ",\"note\":\"x\"");
+        tell_all(s, lead);
+        if (was_told) {
+            tell_all(s, other);
+        }
+        if (is_by_staff) {
+            act(s, OP_REDO, lead, ",\"note\":\"x\"");
+        } else {
+            submit(s, OP_REOPEN, FORMAT("{\"ticket\":\"%s\"}", lead), NULL);
+        }
+        CHECK_INT((heard_find_news(s->store, other) & TERM_STATE) != 0, was_told);
+        CHECK_INT(heard_find_news(s->store, lead) != 0, is_by_staff);
+        s->world.clock.wall += 4L * DAY_S;
+        CHECK_INT(HAS(read_list(s), "还没办好，驿站在重新办"), was_told || is_by_staff);
+        tell_all(s, lead);
+        tell_all(s, other);
+    }
+}
+
 static size_t count_anew(struct stage *s, const char *member)
 {
     struct desk desk = make_desk(s, member);
@@ -262,6 +404,10 @@ int main(void)
                                                test_a_visit_that_is_off_needs_no_number,
                                                test_haircuts_that_end_earlier_are_no_news,
                                                test_a_month_has_few_rows_a_day,
+                                               test_nobody_drops_off_untold,
+                                               test_a_result_stays_folded_until_it_is_told,
+                                               test_the_call_about_a_closed_request_is_handed_over,
+                                               test_whoever_was_told_done_hears_of_a_reopening,
                                                test_a_long_list_is_counted_right_after_each_change};
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         struct stage stage;

@@ -13,10 +13,11 @@
 static void upgrade(struct stage *s, const char *rows_of_0_8)
 {
     db_script(s->store->db, "DROP TABLE holder_terms; DROP TABLE former_terms;"
-                            "DROP TABLE session_place");
+                            "DROP TABLE session_place; DROP TABLE telling");
     db_script(s->store->db, format_34_heard);
     db_script(s->store->db, rows_of_0_8);
     db_script(s->store->db, format_56_news);
+    db_script(s->store->db, format_58_tellings);
     CHECK_INT(db_status(s->store->db), OK);
 }
 
@@ -25,6 +26,19 @@ static const char *item(struct stage *s, int n, const char *kind, const char *ti
     return FORMAT("INSERT INTO staff_item(n, at, kind, ref, detail) VALUES(%d, 1, '%s', '%s',"
                   " '2026-11-%d 10:00');",
                   1000 + n, kind, ticket, 27 + n % 10);
+}
+
+static void test_earlier_calls_enter_the_history(struct stage *s)
+{
+    struct heard_try *tries = NULL;
+    const char *ticket = book(s, YOGA, MOBILE, "");
+    set_session(s, OP_SESSION_OFF, YOGA);
+    act(s, OP_TELL, ticket, ",\"note\":\"unreached\"");
+    act(s, OP_TELL, ticket, ",\"note\":\"told\"");
+    upgrade(s, "SELECT 1");
+    CHECK_INT(heard_list_tries(s->store, ticket, &s->arena, &tries), 2);
+    CHECK_STR(FORMAT("%s %s %s", tries[0].result, tries[1].result, tries[1].member),
+              "told unreached wang");
 }
 
 static void test_bookings(struct stage *s)
@@ -93,7 +107,8 @@ static void test_texts(struct stage *s)
 
 int main(void)
 {
-    void (*const tests[])(struct stage * s) = {test_bookings, test_replies, test_texts};
+    void (*const tests[])(struct stage * s) = {test_bookings, test_replies, test_texts,
+                                               test_earlier_calls_enter_the_history};
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         struct stage stage;
         start(&stage, 0);

@@ -1,5 +1,7 @@
 #include "system/moves/told_news.h"
 
+#include <jansson.h>
+
 #include "base/str.h"
 #include "core/content/catalogue/working_time.h"
 #include "core/i18n/msg/kiosk.h"
@@ -21,8 +23,7 @@ struct sight {
 
 struct knower {
     struct sight known, page;
-    instant since; /* when her page began to differ, or 0 */
-    int unanswered;
+    instant since;      /* when her page began to differ, or 0 */
     bool may_have_read; /* that her session was off */
     bool is_excused;    /* The rules leave it open whether she knows. */
 };
@@ -215,11 +216,6 @@ static void read_pages(struct news_walk *w)
             read_booking(w, slip);
         }
         one->may_have_read |= before.is_off && !one->page.is_off && !one->known.is_off;
-        bool has_changed =
-            before.is_off != one->page.is_off || before.replies != one->page.replies ||
-            !str_equal(before.state, one->page.state) || !str_equal(before.time, one->page.time) ||
-            !str_equal(before.due, one->page.due) || !str_equal(before.place, one->page.place);
-        one->unanswered = has_changed ? 0 : one->unanswered;
     }
 }
 
@@ -276,7 +272,7 @@ static void check(struct news_walk *w)
         bool is_due =
             is_urgent(w, one) ||
             (one->since != 0 && NOW >= instant_of_day(due, second_of_instant(one->since)));
-        if (is_due && row[0] == '\0' && one->unanswered < 3 && !one->is_excused) {
+        if (is_due && row[0] == '\0' && !one->is_excused) {
             fail(w, slip, "her news is in no text and no row");
         }
         if (row[0] != '\0' && !has_news(w, one) && !one->page.is_offered && !one->is_excused) {
@@ -312,23 +308,32 @@ static bool look_on_phone(struct news_walk *w, int slip)
     return true;
 }
 
-/* Her code counts only without a badge, and her bare number never does. */
+/* Her code counts only without a badge, and her bare number never does. An answer that is lost on
+ * the way is not confirmed, so it tells her nothing. */
 static bool ask_at_kiosk(struct news_walk *w, int slip)
 {
     struct told *told = w->told;
     struct walk *walk = &told->walk;
-    int how = told_pick(told, 0, 2);
+    enum { SCANNED, TYPED, WITH_BADGE, LOST };
+    int how = told_pick(told, SCANNED, LOST);
     if (told->is_offline || !is_at_hub(w, slip)) {
         return false;
     }
     walk->history = FORMAT("%s(%d)", walk->history, how);
-    CHECK(sync_client_ask(
-        walk->home.world.kiosks[0].client,
-        FORMAT("{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\",\"staff\":\"%s\"}",
-               walk->tickets[slip], how != 1 ? walk_make_token(walk, slip) : "",
-               how == 2 ? "wang" : "")));
+    struct sync_client *client = walk->home.world.kiosks[0].client;
+    const char *question =
+        FORMAT("{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\",\"staff\":\"%s\"",
+               walk->tickets[slip], how != TYPED ? walk_make_token(walk, slip) : "",
+               how == WITH_BADGE ? "wang" : "");
+    CHECK(sync_client_ask(client, FORMAT("%s}", question)));
     world_settle(&walk->home.world);
-    if (how == 0) {
+    json_auto_t *answer = json_loads(sync_client_ask_answer(client), 0, NULL);
+    long long news_at = json_integer_value(json_object_get(answer, "news_at"));
+    if (news_at != 0 && how != LOST) {
+        CHECK(sync_client_ask(client, FORMAT("%s,\"seen_at\":%lld}", question, news_at)));
+        world_settle(&walk->home.world);
+    }
+    if (how == SCANNED) {
         learn(&w->all[slip]);
     }
     return true;
@@ -358,8 +363,6 @@ static bool ring(struct news_walk *w, int slip)
     submit(&walk->browser, answers ? "value=\"told\"" : "value=\"unreached\"", "");
     if (answers) {
         learn(one);
-    } else {
-        one->unanswered++;
     }
     return true;
 }
@@ -475,7 +478,6 @@ static bool reply(struct news_walk *w, int slip)
         submit(&walk->browser, mark, FORMAT("text=reply%dhere&move=reply", page->replies + 1));
     }
     page->replies += is_made;
-    w->all[slip].unanswered = is_made ? 0 : w->all[slip].unanswered;
     return is_made;
 }
 
@@ -521,16 +523,13 @@ static bool work_on(struct news_walk *w, int slip)
     /* A merge, and a visit that was agreed and is off, change the day without a promise. */
     for (int other = 0; other < told->walk.slips; other++) {
         struct knower *one = &w->all[other];
-        const char *due = one->page.due, *state = one->page.state, *time = one->page.time;
+        const char *due = one->page.due;
         told->walk.pages[other][ON_PHONE] = NULL;
         read_request(w, other);
         one->is_excused |=
             steps[i].kind != OP_DELAY && one->page.due[0] != '\0' && !str_equal(due, one->page.due);
         one->is_excused |= steps[i].kind == OP_DELAY && (due[0] == '\0' || other != slip) &&
                            !str_equal(due, one->page.due);
-        bool is_same = str_equal(due, one->page.due) && str_equal(state, one->page.state) &&
-                       str_equal(time, one->page.time);
-        one->unanswered = is_same ? one->unanswered : 0;
     }
     return true;
 }

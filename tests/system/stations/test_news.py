@@ -133,6 +133,91 @@ class ListTest(NewsTest):
         self.assertRegex(officer.get("/counter").body.decode(),
                          '(?s)我今天的事.*href="/counter/tell">还有 1 人要通知')
 
+    def hire(self, account, name):
+        return self.hub.ctl("staff", "add", "--id", account, "--name", name, "--role", "greeter",
+                            "--station", self.own.id)
+
+    def read(self, path, client=None):
+        return html.unescape((client or self.manager).get("/counter" + path).body.decode())
+
+    @staticmethod
+    def press(client, page, is_wanted, **typed):
+        form, = filter(is_wanted, page.forms)
+        return client.submit(form, {**form.shown, **typed})
+
+    def ring(self, client, result):
+        """Records the result for the list's only call."""
+        page = client.get("/counter/tell")
+        if any(form.action == "/counter/open" for form in page.forms):
+            page = self.press(client, page, lambda form: form.action == "/counter/open")
+        self.press(client, page, lambda form: form.shown.get("note") == result)
+
+    def test_unanswered_calls_fold_her_away(self):
+        session = re.search(r'/sessions/move/([^"#?]*haircut[^"#?]*)',
+                            self.read("/sessions?from=2027-01-18"))[1]
+        page = self.manager.get(f"/counter/new/book/{session.partition('.')[0]}?day=2027-01-19")
+        self.press(self.manager, page, lambda form: "f.session" in form.fields,
+                   **{"f.session": session, "phone": "13800371111", "f.name": "王", "f.consent": 1})
+        ticket, = (row["ticket"] for row in self.hub.report("booking"))
+        self.press(self.manager, self.manager.get("/counter/sessions/move/" + session),
+                   lambda form: "version" in form.fields, day="2027-01-20")
+        wait_until(lambda: ticket in self.read("/tell"), "her row")
+        for gap_s, is_folded in (2, False), (2, False), (2, False), (3600, False), (3600, True):
+            self.stage.clocks.pass_s(gap_s)
+            self.manager.sign_in(self.own.manager)
+            self.ring(self.manager, "unreached")
+            shown, _, folded = self.read("/tell").partition('id="folded"')
+            self.assertIn(ticket, folded if is_folded else shown)
+        self.assertRegex(self.read("/participants/" + session), "还不知道有变动.*三次都没打通")
+        self.assertIn("三次都没打通", self.read("/sessions/tell/" + session))
+        self.assertRegex(self.read("/ledger/shift"), "(?s)^(?!.*没有要交接).*还有 1 人没通知到")
+        self.look("/tell", "/participants/" + session, "/ledger/shift", "/slip/" + ticket)
+        self.ring(self.manager, "told")
+        self.assertNotIn("还不知道有变动", self.read("/participants/" + session))
+        history = self.read("/slip/" + ticket)
+        self.assertEqual((history.count("打电话通知，没打通"), history.count("已告知居民")), (5, 1))
+
+    def test_a_greeter_hands_over_the_call_about_her_closed_request(self):
+        link, giver, taker = self.file_repair(), Client(self.hub.port), Client(self.hub.port)
+        li, zhao = self.hire("li", "李姐"), self.hire("zhao", "小赵")
+        for step in "take", "done":
+            self.hub.ctl("request", link[:10], step, "--by", "li", "--note", "换好了")
+        self.assertIn("有 1 件居民还不知道", self.read("/admin/end/li"))
+        self.look("/admin/end/li", "/ledger/posts/of/li")
+        giver.sign_in(li)
+        self.assertIn("办完了，居民还不知道", self.read("/ledger/shift", giver))
+        self.press(giver, giver.get("/counter/ledger/shift"), lambda form: "f.to" in form.fields,
+                   **{"f.to": "zhao", "part": "shift.save"})
+        self.assertIn("您没有要交接的事", self.read("/ledger/shift", giver))
+        self.assertNotIn("居民还不知道", self.read("/admin/end/li"))
+        self.assertEqual(self.list_untold(), [link[:10]])
+        taker.sign_in(zhao)
+        self.ring(taker, "told")
+        self.assertRegex(self.read("/matter/" + link[:10]), "<b>小赵</b> 已告知居民")
+        self.look("/matter/" + link[:10])
+
+    def test_a_scan_counts_once_the_kiosk_has_shown_the_news(self):
+        link = self.file_repair()
+        self.reply(link, "是哪个单元？")
+        self.kiosk.start().wait_online()
+        self.assertTrue(self.has_news(link))
+        self.kiosk.scan_until("https://yizhan.example/T/" + link,
+                              lambda tree: "是哪个单元" in tree.text())
+        wait_until(lambda: not self.has_news(link), "the kiosk's confirmation")
+
+    def look(self, *paths):
+        """Takes pictures of the manager's pages, if they are asked for."""
+        folder = os.environ.get("YIZHAN_SHOTS")
+        for language, size in (("en", (390, 844)), ("zh", (1366, 768))) if folder else ():
+            browser = Browser(size, os.path.join(self.stage.folder, "chromium.log"))
+            self.addCleanup(browser.close)
+            for name, value in self.manager.cookies.items():
+                browser.ask("Network.setCookie", name=name, value=value, url=self.hub.url)
+            for path in paths:
+                browser.open(f"{self.hub.url}/counter{path}?lang={language}")
+                browser.wait_for("main")
+                browser.screenshot(os.path.join(folder, f"news-{path.split('/')[1]}-{language}.png"))
+
     def test_a_deaf_resident_is_texted(self):
         link = self.file_repair(**{"phone": "+86 138 0037 2222", "f.notify": "text"})
         self.reply(link, "是哪个单元？")

@@ -36,15 +36,16 @@ bool heard_read(struct store *store, const char *ticket, struct heard *out)
 uint64_t heard_hash_listed(struct store *store, instant now)
 {
     uint64_t hash = HASH_BEGIN;
-    struct query *row = db_query(store->db,
-                                 "SELECT h.ticket, h.known, h.truth, h.result, h.shown_at,"
-                                 " h.changed_at, h.since, h.tries, h.tried_at, h.is_relayed"
-                                 " FROM holder_terms h WHERE " HEARD_IS_LISTED,
-                                 "i", now - now % HOUR_S);
+    struct query *row =
+        db_query(store->db,
+                 "SELECT h.ticket, h.known, h.truth, h.result, h.caller, h.shown_at,"
+                 " h.changed_at, h.since, h.tries, h.tried_at, h.is_relayed"
+                 " FROM holder_terms h WHERE " HEARD_IS_LISTED,
+                 "i", now - now % HOUR_S);
     while (query_next(row)) {
         uint64_t one = HASH_BEGIN;
-        for (int column = 0; column < 10; column++) {
-            one = column < 4 ? hash_part(one, query_text(row, column))
+        for (int column = 0; column < 11; column++) {
+            one = column < 5 ? hash_part(one, query_text(row, column))
                              : hash_word(one, (uint64_t)query_int(row, column));
         }
         hash += one; /* The rows come in any order. */
@@ -57,6 +58,34 @@ unsigned heard_find_news(struct store *store, const char *ticket)
     struct heard heard;
     (void)heard_read(store, ticket, &heard);
     return heard.news;
+}
+
+bool heard_awaits_look(struct store *store, const char *ticket)
+{
+    struct heard heard;
+    (void)heard_read(store, ticket, &heard);
+    return heard.news != 0 || heard.changed_at > heard.shown_at || heard.texted_at != 0;
+}
+
+size_t heard_list_tries(struct store *store, const char *ticket, struct arena *arena,
+                        struct heard_try **out)
+{
+    enum { OP, AT, MEMBER, RESULT };
+    size_t n = 0, room = (size_t)db_int(
+                      store->db, 0, "SELECT count(*) FROM telling WHERE ticket = ?1", "s", ticket);
+    struct query *row = db_query(store->db,
+                                 "SELECT op, at, member, result FROM telling"
+                                 " WHERE ticket = ?1 ORDER BY at DESC, op DESC",
+                                 "s", ticket);
+    *out = arena_array(arena, room + 1, sizeof **out);
+    while (n < room && query_next(row)) {
+        (*out)[n++] = (struct heard_try){.op = query_int(row, OP),
+                                         .at = query_int(row, AT),
+                                         .member = arena_strdup(arena, query_text(row, MEMBER)),
+                                         .result = arena_strdup(arena, query_text(row, RESULT))};
+    }
+    query_end(row);
+    return n;
 }
 
 void heard_put(struct store *store, const char *ticket, struct buf *out)
@@ -84,10 +113,11 @@ static void save(struct store *store, const char *ticket, const struct heard *he
     terms_write(&heard->truth, truth);
     db_run(store->db,
            "UPDATE holder_terms SET known = ?2, truth = ?3, shown_at = ?4, changed_at = ?5,"
-           " since = ?6, texted_at = ?7, tries = ?8, result = ?9, listed_until = ?10"
-           " WHERE ticket = ?1",
-           "sssiiiiisi", ticket, known, truth, heard->shown_at, heard->changed_at, since,
-           heard->texted_at, (int64_t)heard->tries, heard->result, listed_until);
+           " since = ?6, texted_at = ?7, tries = ?8, result = ?9, listed_until = ?10,"
+           " caller = CASE WHEN ?11 <> 0 THEN caller ELSE '' END WHERE ticket = ?1",
+           "sssiiiiisii", ticket, known, truth, heard->shown_at, heard->changed_at, since,
+           heard->texted_at, (int64_t)heard->tries, heard->result, listed_until,
+           (int64_t)(since != 0 && heard->truth.state != TERMS_OPEN));
 }
 
 void heard_begin(struct store *store, const char *ticket, const struct ticket_terms *read,
@@ -191,10 +221,37 @@ void heard_take_back(struct store *store, const char *ticket, instant now)
            "sii", ticket, for_good, now);
 }
 
-void heard_note_try(struct store *store, const char *ticket, const char *result, instant at)
+/* A kiosk may deliver a try late, and one from before the last change was not about this news. */
+static bool is_further_unanswered_call(struct store *store, const char *ticket,
+                                       struct heard_try try)
 {
+    struct heard heard;
+    if (!str_equal(try.result, "unreached") || !heard_read(store, ticket, &heard) ||
+        try.at < heard.changed_at) {
+        return false;
+    }
+    return heard.tries == 0 || db_int(store->db, 0,
+                                      "SELECT 1 FROM telling WHERE ticket = ?1 AND is_counted <> 0"
+                                      " AND at > ?2 AND at < ?3 LIMIT 1",
+                                      "sii", ticket, try.at - HOUR_S, try.at + HOUR_S) == 0;
+}
+
+void heard_note_try(struct store *store, const char *ticket, struct heard_try try)
+{
+    int64_t is_counted = is_further_unanswered_call(store, ticket, try);
+    bool has_answered = !str_equal(try.result, "unreached") && !str_equal(try.result, "later");
+    db_run(store->db,
+           "INSERT INTO telling(ticket, op, at, member, result, is_counted)"
+           " VALUES(?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT DO NOTHING",
+           "siissi", ticket, try.op, try.at, try.member, try.result, is_counted);
     db_run(store->db,
            "UPDATE holder_terms SET result = ?2, tried_at = ?3, tries = tries + ?4"
            " WHERE ticket = ?1",
-           "ssii", ticket, result, at, (int64_t)str_equal(result, "unreached"));
+           "ssii", ticket, has_answered ? "told" : try.result, try.at, is_counted);
+}
+
+void heard_pass_call(struct store *store, const char *ticket, const char *member)
+{
+    db_run(store->db, "UPDATE holder_terms SET caller = ?2 WHERE ticket = ?1 AND since <> 0", "ss",
+           ticket, member);
 }

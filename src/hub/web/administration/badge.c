@@ -1,4 +1,6 @@
 /* Renewing a badge, ending an account, and the page that shows a new badge. */
+#include <stdlib.h>
+
 #include <string.h>
 
 #include "base/str.h"
@@ -6,8 +8,10 @@
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/counter.h"
 #include "core/i18n/msg/kiosk.h"
+#include "core/i18n/msg/news.h"
 #include "core/i18n/msg/teams.h"
 #include "core/staff/member.h"
+#include "features/booking/guest.h"
 #include "hub/web/administration/mention_card.h"
 #include "hub/web/administration/parts.h"
 
@@ -74,6 +78,35 @@ enum counter_next admin_take_renew(struct turn *turn)
 
 /* ---- ending ---- */
 
+/* Says what the account leaves undone, and leads to its hand-over. */
+static void put_work_left(struct turn *turn, struct html *html, const struct member *account)
+{
+    struct account_work work = account_count_work(turn->store, account->id);
+    struct concerned_row *rows = NULL;
+    size_t calls = guest_list_own_calls(turn->store, account->id, html->now, &rows);
+    size_t untold = member_role_is_staff(account->role)
+                        ? guest_count_untold(turn->store, account, html->now)
+                        : 0;
+    free(rows);
+    if (work.requests > 0 || work.charges > 0) {
+        admin_put_point(html, "swap",
+                        text_fmt(turn->arena, turn->lang, MSG_ADMIN_END_WORK,
+                                 text_number(turn->arena, work.requests),
+                                 text_number(turn->arena, work.charges)));
+    }
+    if (calls > 0) {
+        admin_put_point(html, "phone", html_say(html, MSG_UNTOLD_END_OWN_CALLS, calls));
+    }
+    if (untold > 0) {
+        admin_put_point(html, "phone", html_say(html, MSG_UNTOLD_END_LEFT, untold));
+    }
+    if (work.requests > 0 || work.charges > 0 || calls > 0) {
+        html_write(
+            html, "<p>%s</p>",
+            admin_markup_button(html, "", admin_review_link(turn, account, ""), MSG_POSTS_OPEN));
+    }
+}
+
 enum counter_next admin_show_end(struct turn *turn)
 {
     struct html html;
@@ -88,22 +121,13 @@ enum counter_next admin_show_end(struct turn *turn)
         html_notice(&html, "", turn_query(turn, "why") == NULL ? html_say(&html, why) : NULL);
         return frame_end(turn, &html);
     }
-    struct account_work work = account_count_work(turn->store, account.id);
     html_write(&html, "<div class=\"stack\">");
     mention_card_put(&html, &account, true);
     admin_begin_form(turn, &html);
     bool is_warden = account.role == MEMBER_WARDEN;
     admin_put_point(&html, "lock",
                     text_get(turn->lang, is_warden ? MSG_WARDEN_ADMIN_END : MSG_ADMIN_END_EFFECT));
-    if (work.requests > 0 || work.charges > 0) {
-        admin_put_point(&html, "swap",
-                        text_fmt(turn->arena, turn->lang, MSG_ADMIN_END_WORK,
-                                 text_number(turn->arena, work.requests),
-                                 text_number(turn->arena, work.charges)));
-        html_write(
-            &html, "<p>%s</p>",
-            admin_markup_button(&html, "", admin_review_link(turn, &account, ""), MSG_POSTS_OPEN));
-    }
+    put_work_left(turn, &html, &account);
     if (member_role_is_staff(account.role)) {
         admin_put_point(&html, "wifioff", text_get(turn->lang, MSG_ADMIN_OFFLINE_KIOSKS));
     }

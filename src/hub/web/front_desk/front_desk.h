@@ -19,6 +19,8 @@ void page_outcome(struct html *html, const struct session *session, const struct
 void page_person(struct html *html, const struct session *session);
 /* Who has to be told of a change, the answer to “concerned”. */
 void page_tell(struct html *html, const struct session *session, const struct json_t *answer);
+/* A card with the tries to tell a booking's holder her news, if there are any. */
+void page_put_tries(struct html *html, const char *ticket);
 /* After a cancellation, says that somebody who waited for that session now has to be told. */
 void page_put_moved_up(struct html *html, const struct session *session, const char *station,
                        const char *booked_session);

@@ -315,6 +315,9 @@ static void put_side(struct html *html, const struct member *member, const json_
     if (json_is_object(held)) {
         page_put_phone_changes(html, row_text(guest, "ticket"));
     }
+    if (row_int(guest, "is_request") == 0 && row_int(guest, "is_withheld") == 0) {
+        page_put_tries(html, row_text(guest, "ticket"));
+    }
 }
 
 /* Nobody needs a slip of what does not take place for them. */

@@ -11,6 +11,7 @@
 #include "core/i18n/msg/staff.h"
 #include "core/i18n/msg/timetable.h"
 #include "core/store/body.h"
+#include "core/store/records/heard.h"
 #include "features/booking/guest.h"
 #include "features/booking/slip_dates.h"
 #include "hub/web/front_desk/front_desk.h"
@@ -196,6 +197,45 @@ static size_t put_call(struct html *html, const struct session *session, const j
     return end;
 }
 
+/* Shows either the folded calls or the others, and returns their number. */
+static size_t put_calls(struct html *html, const struct session *session, const json_t *answer,
+                        bool are_folded)
+{
+    const json_t *all = json_object_get(answer, "concerned");
+    size_t calls = 0;
+    for (size_t i = 0; i < json_array_size(all);) {
+        if ((row_int(json_array_get(all, i), "is_folded") != 0) == are_folded) {
+            i = put_call(html, session, answer, i);
+            calls++;
+        } else {
+            i++;
+        }
+    }
+    return calls;
+}
+
+/* The fold is open while staff ring one of its people. */
+static void put_folded(struct html *html, const struct session *session, const json_t *answer)
+{
+    const json_t *row = NULL;
+    size_t i = 0, mark = html_mark(html);
+    size_t people = put_calls(html, session, answer, true);
+    struct markup calls = html_cut(html, mark);
+    bool is_open = false;
+    json_array_foreach(json_object_get(answer, "concerned"), i, row)
+    {
+        is_open = is_open || (row_int(row, "is_folded") != 0 &&
+                              str_equal(row_text(row, "ticket"), session->opened));
+    }
+    if (people > 0) {
+        html_write(html,
+                   "<details class=\"fold\" id=\"folded\"%a><summary>%s%s</summary>"
+                   "<ul class=\"rows tell\">\n%s</ul></details>\n",
+                   html_flag(is_open, "open"), html_say(html, MSG_UNTOLD_FOLDED, people),
+                   markup_icon_as(html, "down", "i caret"), calls);
+    }
+}
+
 void page_put_moved_up(struct html *html, const struct session *session, const char *station,
                        const char *booked_session)
 {
@@ -221,6 +261,28 @@ void page_put_moved_up(struct html *html, const struct session *session, const c
     }
 }
 
+void page_put_tries(struct html *html, const char *ticket)
+{
+    struct heard_try *tries = NULL;
+    size_t n = heard_list_tries(html->store, ticket, html->arena, &tries);
+    if (n == 0) {
+        return;
+    }
+    html_card_begin(html, (struct web_card){html_say(html, MSG_UNTOLD_TRIES), .id = "tries"});
+    html_write(html, "<ul class=\"rows\">\n");
+    for (const struct heard_try *one = tries; one < tries + n; one++) {
+        struct member member;
+        const char *kind = arena_printf(html->arena, HEARD_STEP "%s", one->result);
+        bool is_known = member_find_any(html->store, one->member, &member);
+        html_write(html, "<li><span class=\"grow\">%s<small>%s · %s</small></span></li>\n",
+                   text_word(html->lang, "told_step", kind),
+                   text_moment(html->arena, html->lang, one->at, html->now),
+                   is_known ? (const char *)member.name : one->member);
+    }
+    html_write(html, "</ul>");
+    html_card_end(html);
+}
+
 void page_tell(struct html *html, const struct session *session, const json_t *answer)
 {
     const json_t *all = json_object_get(answer, "concerned");
@@ -231,12 +293,12 @@ void page_tell(struct html *html, const struct session *session, const json_t *a
     if (json_array_size(all) == 0) {
         html_write(html, "<p class=\"empty\">%s</p>\n", html_say(html, MSG_STAFF_ALL_TOLD));
     } else {
-        html_write(html, "<p class=\"body muted\">%s</p>\n<ul class=\"rows tell\">\n",
-                   html_say(html, MSG_UNTOLD_HINT));
-        for (size_t i = 0; i < json_array_size(all);) {
-            i = put_call(html, session, answer, i);
-        }
-        html_write(html, "</ul>\n");
+        size_t mark = html_mark(html);
+        (void)put_calls(html, session, answer, false);
+        struct markup calls = html_cut(html, mark);
+        html_write(html, "<p class=\"body muted\">%s</p>\n%s", html_say(html, MSG_UNTOLD_HINT),
+                   html_some(html, "<ul class=\"rows tell\">\n%s</ul>\n", calls));
+        put_folded(html, session, answer);
     }
     if (row_int(answer, "more") > 0) {
         html_write(html, "<footer class=\"small\">%s</footer>",

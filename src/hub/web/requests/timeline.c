@@ -5,6 +5,7 @@
 #include "core/i18n/msg/jobs.h"
 #include "core/i18n/msg/requests.h"
 #include "core/i18n/msg/tickets.h"
+#include "core/store/records/heard.h"
 #include "hub/web/counter_private.h"
 #include "hub/web/photos/photos.h"
 #include "hub/web/requests/parts.h"
@@ -50,6 +51,9 @@ static struct step_look find_look(const char *kind)
             return looks[i];
         }
     }
+    if (str_starts(kind, HEARD_STEP)) {
+        return (struct step_look){kind, "phone", BY_STAFF_MEMBER};
+    }
     return (struct step_look){kind, "info", BY_NOBODY};
 }
 
@@ -66,7 +70,7 @@ static const char *name_actor(enum lang lang, const struct request_step *step, e
 }
 
 /* Returns the label of a step in a request's history. A kind of step that has no text in
- * "requests_step" is looked up in two general tables of event names, and failing that is shown by
+ * "requests_step" is looked up in the other tables of event names, and failing that is shown by
  * its raw name. */
 static const char *say_step(enum lang lang, const struct request_step *step)
 {
@@ -79,6 +83,7 @@ static const char *say_step(enum lang lang, const struct request_step *step)
                                   : step->confirmed_at != 0 ? "job_confirm"
                                                             : step->kind);
     words = words != NULL ? words : text_word(lang, "counter_event", step->kind);
+    words = words != NULL ? words : text_word(lang, "told_step", step->kind);
     words = words != NULL ? words : text_word(lang, "event", step->kind);
     return words != NULL ? words : step->kind;
 }

@@ -12,6 +12,7 @@
 #include "core/i18n/msg/common.h"
 #include "core/i18n/msg/counter.h"
 #include "core/i18n/msg/intake.h"
+#include "core/i18n/msg/news.h"
 #include "core/i18n/msg/register.h"
 #include "core/i18n/msg/staff.h"
 #include "core/i18n/msg/tables.h"
@@ -19,6 +20,7 @@
 #include "features/booking/attendance.h"
 #include "features/booking/crowded_turns.h"
 #include "features/booking/free_places.h"
+#include "features/booking/guest.h"
 #include "features/contacts/contact.h"
 #include "features/stats/manual_entry/session_total.h"
 #include "features/stats/manual_entry/supplement.h"
@@ -364,9 +366,25 @@ static struct markup markup_who(struct html *html, const struct listed_session *
                                                              html->arena))));
 }
 
+/* Marks a holder who may come at the wrong time or to the wrong room. */
+static struct markup markup_unaware(struct html *html, const struct guest_unaware *unaware,
+                                    const char *ticket)
+{
+    while (unaware != NULL && !str_equal(unaware->ticket, ticket)) {
+        unaware = unaware->next;
+    }
+    if (unaware == NULL) {
+        return MARKUP("");
+    }
+    return html_format(
+        html, " <span class=\"tag yellow\">%s</span>%s", html_say(html, MSG_UNTOLD_UNAWARE),
+        html_some(html, " <small>%s</small>",
+                  unaware->is_given_up ? html_say(html, MSG_UNTOLD_GIVEN_UP) : NULL));
+}
+
 static void put_participant(struct html *html, const struct listed_session *session,
                             const struct participant *one, size_t nth,
-                            const struct row_marks *marks)
+                            const struct row_marks *marks, const struct guest_unaware *unaware)
 {
     char number[NUMBER_SHOWN_SIZE];
     const struct series *series = session->plan.series;
@@ -397,10 +415,11 @@ static void put_participant(struct html *html, const struct listed_session *sess
                                       markup_cancel(html, session, one, marks));
     html_write(
         html,
-        "<tr%a><td class=\"nth\">%d</td><th scope=\"row\">%s</th><td class=\"whole\">%s%s</td>"
+        "<tr%a><td class=\"nth\">%d</td><th scope=\"row\">%s%s</th><td class=\"whole\">%s%s</td>"
         "<td>%s</td><td><a class=\"whole\" href=\"" COUNTER_ROOT "/slip/%s\">%s</a></td>"
         "<td><div class=\"came\">%s</div>%s</td></tr>\n",
         html_attribute(html, "id", is_here ? "here" : NULL), nth, markup_who(html, session, one),
+        markup_unaware(html, unaware, one->ticket),
         html_say(html, MSG_SESSION_PARTY_COUNT, one->people), html_some(html, " · %s", when),
         markup_phone(html, one), one->ticket, number, moves,
         html_some(html, "<small>%s</small>",
@@ -415,6 +434,8 @@ static void put_table(struct html *html, const struct participants *list,
                                        MSG_SESSION_PARTY_SHORT, MSG_PEOPLE_PHONE,
                                        MSG_INTAKE_NUMBER,       MSG_PARTICIPANTS_CAME};
     size_t lines = list->n > 0 ? list->n + SPARE_LINES : OPEN_LINES;
+    const struct guest_unaware *unaware =
+        guest_list_unaware(html->store, list->session.id, html->arena);
     html_card_begin(
         html, (struct web_card){count_words(html, &list->session), "people", .is_live = true});
     if (list->n == 0) {
@@ -426,7 +447,7 @@ static void put_table(struct html *html, const struct participants *list,
                                               .n = sizeof columns / sizeof columns[0]});
     for (size_t i = 0; i < lines; i++) {
         if (i < list->n) {
-            put_participant(html, &list->session, &list->all[i], i + 1, marks);
+            put_participant(html, &list->session, &list->all[i], i + 1, marks, unaware);
         } else {
             html_write(html,
                        "<tr class=\"on-paper\"><td>%d</td>"

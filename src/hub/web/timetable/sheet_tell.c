@@ -4,6 +4,7 @@
 #include "core/domain/phone.h"
 #include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/news.h"
 #include "core/i18n/msg/staff.h"
 #include "core/i18n/msg/timetable.h"
 #include "core/store/records/retired.h"
@@ -251,13 +252,15 @@ static void put_call(struct timetable *page, const struct participants *list,
                            html_say_word(html, "staff_told", row->result))
             : NULL;
     html_write(html,
-               "<li><span class=\"grow\"><a href=\"" COUNTER_ROOT "/slip/%s\"><b>%s</b></a> %s%s"
+               "<li><span class=\"grow\"><a href=\"" COUNTER_ROOT "/slip/%s\"><b>%s</b></a> %s%s%s"
                "<small>%s%s</small>",
                row->ticket,
                one.name[0] != '\0' ? one.name : html_say(html, MSG_PARTICIPANTS_NO_NAME),
                one.phone[0] != '\0' ? residents_markup_phone(html, "whole", one.phone)
                                     : html_format(html, "%s", html_say(html, MSG_STAFF_NO_PHONE)),
                html_some(html, " <b>%s</b>", text_word(html->lang, "notify_staff", one.notify)),
+               html_some(html, " <span class=\"tag yellow\">%s</span>",
+                         row->is_given_up ? html_say(html, MSG_UNTOLD_GIVEN_UP) : NULL),
                format_news(page, row), html_some(html, " · %s", tried));
     const char *to = "";
     bool has_request = false; /* Its words are only on the list of people to tell. */

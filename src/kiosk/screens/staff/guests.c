@@ -537,24 +537,30 @@ static void put_one(const struct canvas *canvas, struct column *column,
     work_put_offer(canvas, column, who);
 }
 
-static void body_tell(const struct canvas *canvas, struct column *column)
+/* The location's `ref` on the page of the people whom staff have tried in vain. */
+#define FOLDED "folded"
+
+static int count_folded(const struct clerk *clerk)
+{
+    int people = 0;
+    for (int i = 0; i < clerk->concerned_n; i++) {
+        people += clerk->concerned[i].is_folded && !clerk->concerned[i].is_same_call;
+    }
+    return people;
+}
+
+/* Writes a row for each folded call or for each other one, and returns their number. */
+static size_t list_calls(const struct canvas *canvas, bool are_folded, struct row *rows)
 {
     const struct clerk *clerk = &canvas->app->visit.staff.clerk;
-    const struct clerk_concerned *one = chosen(canvas->app);
-    if (one) {
-        put_one(canvas, column, one);
-        return;
-    }
-    column_title(column, T(canvas, MSG_STAFF_TELL),
-                 clerk->concerned_n > 0 ? T(canvas, MSG_UNTOLD_HINT) : NULL);
-    work_put_news(canvas, column);
-    column_content(column);
-    struct row *rows = arena_array(canvas->arena, CLERK_CONCERNED_MAX, sizeof *rows);
     size_t n = 0;
-    for (int i = 0; i < clerk->concerned_n; i++, n++) {
+    for (int i = 0; i < clerk->concerned_n; i++) {
         const struct clerk_concerned *who = &clerk->concerned[i];
         int further = count_further(canvas->app, who);
         i += further;
+        if (who->is_folded != are_folded) {
+            continue;
+        }
         rows[n] = (struct row){
             .tap = {.id = arena_printf(canvas->arena, "concerned.%zu", n + 1),
                     .action = {ACT_GO, SCREEN_TELL, who->ticket}},
@@ -565,6 +571,34 @@ static void body_tell(const struct canvas *canvas, struct column *column)
                                        TF(canvas, MSG_UNTOLD_FURTHER, TN(canvas, further))),
             .line2 = tried(canvas, who),
             .end = ROW_CHEVRON};
+        n++;
+    }
+    return n;
+}
+
+static void body_tell(const struct canvas *canvas, struct column *column)
+{
+    const struct clerk *clerk = &canvas->app->visit.staff.clerk;
+    const struct clerk_concerned *one = chosen(canvas->app);
+    if (one) {
+        put_one(canvas, column, one);
+        return;
+    }
+    int folded = count_folded(clerk);
+    bool is_unfolded = folded > 0 && str_equal(app_location(canvas->app)->ref, FOLDED);
+    const char *fold = TF(canvas, MSG_UNTOLD_FOLDED, TN(canvas, folded));
+    column_title(column, is_unfolded ? fold : T(canvas, MSG_STAFF_TELL),
+                 clerk->concerned_n > 0 ? T(canvas, MSG_UNTOLD_HINT) : NULL);
+    work_put_news(canvas, column);
+    column_content(column);
+    struct row *rows = arena_array(canvas->arena, CLERK_CONCERNED_MAX, sizeof *rows);
+    size_t n = list_calls(canvas, is_unfolded, rows);
+    if (folded > 0 && !is_unfolded) {
+        rows[n++] =
+            (struct row){.tap = {.id = "concerned.folded", .action = {ACT_GO, SCREEN_TELL, FOLDED}},
+                         .icon = "phone",
+                         .title = fold,
+                         .end = ROW_CHEVRON};
     }
     if (clerk->concerned_n > 0) {
         column_rows(column, rows, n);

@@ -2,6 +2,7 @@
  * yes with badge and PIN (sign_in.c). Chosen rows are handed over in features/posts. */
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/common.h"
+#include "core/i18n/msg/news.h"
 #include "core/i18n/msg/staff.h"
 #include "core/i18n/msg/teams.h"
 #include "core/store/vault.h"
@@ -59,17 +60,48 @@ static int own_matters(const struct app *app)
     return n;
 }
 
+static bool has_work(const struct app *app)
+{
+    return own_matters(app) + app->model.charges + app->visit.staff.clerk.own_calls > 0;
+}
+
+static const char *add_sentence(const struct canvas *canvas, const char *before, enum msg sentence,
+                                int64_t n)
+{
+    if (n == 0) {
+        return before;
+    }
+    return arena_printf(canvas->arena, "%s%s%s", before, before[0] != '\0' ? " " : "",
+                        TF(canvas, sentence, TN(canvas, n)));
+}
+
 static const char *what_goes(const struct canvas *canvas)
 {
-    int n = own_matters(canvas->app);
-    int64_t charges = canvas->app->model.charges;
-    if (n + charges == 0) {
-        return T(canvas, MSG_STAFF_HAND_OVER_NONE);
+    const struct app *app = canvas->app;
+    if (!has_work(app)) {
+        bool may_have_calls = app->visit.staff.clerk.untold > 0 || app->link.state == LINK_OFFLINE;
+        return may_have_calls ? NULL : T(canvas, MSG_STAFF_HAND_OVER_NONE);
     }
-    return arena_printf(canvas->arena, "%s%s%s",
-                        n > 0 ? TF(canvas, MSG_STAFF_HAND_OVER_N, TN(canvas, n)) : "",
-                        n > 0 && charges > 0 ? " " : "",
-                        charges > 0 ? TF(canvas, MSG_CARE_HAND_OVER_N, TN(canvas, charges)) : "");
+    const char *all = add_sentence(canvas, "", MSG_STAFF_HAND_OVER_N, own_matters(app));
+    all = add_sentence(canvas, all, MSG_CARE_HAND_OVER_N, app->model.charges);
+    return add_sentence(canvas, all, MSG_UNTOLD_OWN_CALLS, app->visit.staff.clerk.own_calls);
+}
+
+static void put_untold(const struct canvas *canvas, struct column *column)
+{
+    int64_t n = canvas->app->visit.staff.clerk.untold;
+    if (n > 0) {
+        struct row *row = arena_alloc(canvas->arena, sizeof *row);
+        *row = (struct row){.tap = {.id = "staff.tell", .action = {ACT_GO, SCREEN_TELL, ""}},
+                            .icon = "phone",
+                            .title = TF(canvas, MSG_UNTOLD_LEFT, TN(canvas, n)),
+                            .line = T(canvas, MSG_UNTOLD_LEFT_LINE),
+                            .end = ROW_CHEVRON};
+        column_rows(column, row, 1);
+    } else if (canvas->app->link.state == LINK_OFFLINE && !has_work(canvas->app)) {
+        column_banner(
+            column, &(struct banner){TONE_BLUE, "info", T(canvas, MSG_UNTOLD_LEFT_UNKNOWN), NULL});
+    }
 }
 
 static void body(const struct canvas *canvas, struct column *column)
@@ -79,7 +111,8 @@ static void body(const struct canvas *canvas, struct column *column)
     struct choice *choices = arena_array(canvas->arena, CLERK_COLLEAGUES_MAX, sizeof *choices);
     column_title(column, T(canvas, MSG_STAFF_HAND_OVER), what_goes(canvas));
     work_put_news(canvas, column);
-    if (own_matters(app) + app->model.charges == 0) {
+    put_untold(canvas, column);
+    if (!has_work(app)) {
         return;
     }
     for (int i = 0; i < clerk->colleagues_n; i++) {
@@ -109,7 +142,7 @@ static void body(const struct canvas *canvas, struct column *column)
 static void view(const struct app *app, struct canvas *canvas)
 {
     const struct staff_state *staff = &app->visit.staff;
-    bool can_go = staff->words > 0 && own_matters(app) + app->model.charges > 0;
+    bool can_go = staff->words > 0 && has_work(app);
     struct button go = {.tap = {.id = "submit",
                                 .action = {.kind = ACT_SUBMIT},
                                 .state = staff->is_moving ? TAP_BUSY

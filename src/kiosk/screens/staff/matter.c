@@ -306,6 +306,7 @@ static void put_events(const struct canvas *canvas, struct column *column)
             helped_event_words(canvas->arena, canvas->lang, event->kind, event->helper);
         word = event->is_by_hub ? T(canvas, MSG_REQUESTS_WITHDRAWN_BY_HUB) : word;
         word = word ? word : text_word(canvas->lang, "counter_event", event->kind);
+        word = word ? word : text_word(canvas->lang, "told_step", event->kind);
         word = word ? word : text_word(canvas->lang, "event", event->kind);
         /* The day stands beside the line, the hour in it: both are too long for its side. */
         const char *clock = text_clock(canvas->arena, event->at);

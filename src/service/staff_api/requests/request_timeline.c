@@ -12,6 +12,7 @@
 #include "core/staff/slip_code.h"
 #include "core/store/body.h"
 #include "core/store/envelopes/typed.h"
+#include "core/store/records/heard.h"
 #include "features/requests/notes.h"
 #include "lib/db/db.h"
 
@@ -161,6 +162,9 @@ static struct request_step read_step(const struct reading *reading, struct query
         const char *id = arena_strdup(reader->arena, query_text(row, AT_KIOSK));
         step.kiosk = kiosk_name(reader->store, reader->arena, reader->lang, id);
     }
+    if (str_starts(step.kind, HEARD_STEP)) {
+        step.to = ""; /* That field of the op names a station. */
+    }
     step.is_by_reprint = slip_is_reprint_used(reader->store, body);
     step.is_referral = row_int(body, "referred") == 1;
     if (reading->has_jobs &&
@@ -189,8 +193,9 @@ static bool are_photos_of_one_form(const struct request_step *step, const struct
            str_equal(step->kind, next->kind) && next->at - step->at <= 1;
 }
 
-/* The events, the notes that came without an event, the resident's photos, the steps of jobs, and
- * the filing. An op's turn is 1024 times its row, unless it had to wait for its ticket. */
+/* The events, the notes that came without an event, the resident's photos, the steps of jobs, the
+ * tries to tell her, and the filing. An op's turn is 1024 times its row, unless it had to wait for
+ * its ticket. */
 static struct query *find_steps(struct db *db, const char *ticket)
 {
     return db_query(
@@ -212,6 +217,9 @@ static struct query *find_steps(struct db *db, const char *ticket)
         "  (SELECT 1 FROM ticket_event v WHERE v.ticket = n.ticket AND v.turn = n.turn)"
         " UNION ALL SELECT p.at, '', '', o.n, o.kind, o.body, FALSE, FALSE, '', o.turn"
         " FROM request_photo p JOIN op o ON o.n = p.op WHERE p.ticket = ?1 AND p.step = 0"
+        " UNION ALL SELECT g.at, '" HEARD_STEP
+        "' || g.result, '', o.n, o.kind, o.body, FALSE, FALSE,"
+        " '', o.turn FROM telling g JOIN op o ON o.n = g.op WHERE g.ticket = ?1"
         " UNION ALL SELECT r.filed_at, 'file', '', o.n, o.kind, o.body, FALSE, FALSE, r.kiosk, 0"
         " FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1 ORDER BY place DESC",
         "s", ticket);
@@ -240,6 +248,7 @@ size_t request_timeline_read(const struct request_reader *reader, const char *ti
                   (size_t)db_int(db, 0,
                                  "SELECT 1 + (SELECT count(*) FROM ticket_event WHERE ticket = ?1)"
                                  " + (SELECT count(*) FROM request_note WHERE ticket = ?1)"
+                                 " + (SELECT count(*) FROM telling WHERE ticket = ?1)"
                                  " + (SELECT count(*) FROM request_photo WHERE ticket = ?1)",
                                  "s", ticket);
     *out = arena_array(reader->arena, room, sizeof **out);

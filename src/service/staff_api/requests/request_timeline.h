@@ -10,7 +10,7 @@ struct request_step {
     instant at;
     /* The kind of the ticket's event, or "file", "jot", "redo", "release", "request_note",
      * "call_back", "call_back_unreachable", "visitor_photo", "void_slip" or "posting_lapse". A step
-     * of a job has the kind of its op. */
+     * of a job has the kind of its op, and a try to tell the resident begins with HEARD_STEP. */
     const char *kind;
     const char *staff;          /* the name of the staff member who did it */
     const char *helper;         /* the name of the staff member who did it for the resident */

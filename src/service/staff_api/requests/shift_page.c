@@ -81,16 +81,15 @@ static void put_waiting(struct ledger_call *call)
     call->page.has_opened = call->page.has_opened || reader.shown->n > 0;
 }
 
-static struct ledger_option describe(const struct request_reader *reader, const struct work *work)
+static struct ledger_option describe(const struct ledger_call *call,
+                                     const struct request_reader *reader, const struct work *work)
 {
     struct request_summary summary;
     if (!request_summary_read(reader, work->id, &summary)) {
         return (struct ledger_option){work->id, .label = work->label};
     }
     struct arena *arena = reader->arena;
-    const char *line = work->kind == WORK_CALL_BACK
-                           ? text_word(reader->lang, "posts_kind", "call_back")
-                           : summary.where;
+    const char *line = work->kind == WORK_CALL_BACK ? work_name_kind(call, work) : summary.where;
     for (const struct job_visit *visit = summary.visits; visit != NULL; visit = visit->next) {
         line = arena_printf(arena, "%s%s%s", line, line[0] != '\0' ? " · " : "",
                             text_fmt(arena, reader->lang, MSG_PHONE_AGREED,
@@ -132,7 +131,7 @@ static size_t ask_requests(struct shift *shift)
     }
     for (struct work *work = shift->works.all;
          work < shift->works.all + n && work < shift->works.all + REQUESTS_MAX; work++) {
-        struct ledger_option option = describe(&reader, work);
+        struct ledger_option option = describe(call, &reader, work);
         const char *key = name_field(call, work->id);
         bool is_ticked =
             ledger_field(
@@ -274,9 +273,10 @@ static bool show(struct ledger_call *call)
         put_waiting(call);
     }
     call->page.up = is_ticked ? list : LEDGER_TO_DESK;
+    bool has_untold = !is_ticked && work_put_untold(call, whose);
     if (shift.works.n > 0) {
         put_form(&shift, whose, is_ticked);
-    } else {
+    } else if (!has_untold) {
         ledger_note(call, OUTLINE_INFO,
                     LT(call, is_ticked ? MSG_POSTS_NONE_TICKED : MSG_STAFF_HAND_OVER_NONE), NULL);
     }
