@@ -14,6 +14,7 @@
 #include "core/store/internal.h"
 #include "features/care/standing.h"
 #include "features/emergency/alarm.h"
+#include "features/emergency/alarm_row.h"
 #include "features/emergency/content.h"
 
 bool alarm_is_told(struct store *store, const struct alarm *alarm)
@@ -100,6 +101,27 @@ bool alarm_is_overdue(struct store *store, const struct alarm *alarm, instant no
     return (alarm_is_overdue_at(alarm, false, now) ||
             (alarm_is_overdue_at(alarm, true, now) && alarm_is_taker_gone(store, alarm))) &&
            alarm_find_arrival(store, alarm) == 0;
+}
+
+instant alarm_find_next_deadline(struct store *store, instant now)
+{
+    instant next = 0;
+    struct query *query = db_query(store->db,
+                                   "SELECT " ALARM_COLUMNS " FROM alarm WHERE closed_at = 0"
+                                   " AND arrived_at = 0 AND (due_at >= ?1 OR taken_at > ?2)",
+                                   "ii", now, now - ALARM_WAY_MINUTES * (instant)MINUTE_S);
+    while (query_next(query)) {
+        struct alarm alarm;
+        alarm_row_read(query, &alarm);
+        const instant deadlines[] = {alarm.due_at + 1,
+                                     alarm.taken_at != 0 ? alarm_arrive_by(&alarm) : 0};
+        for (size_t i = 0; i < sizeof deadlines / sizeof deadlines[0]; i++) {
+            if (deadlines[i] > now && (next == 0 || deadlines[i] < next)) {
+                next = deadlines[i];
+            }
+        }
+    }
+    return next;
 }
 
 instant alarm_last_taking(const struct alarm *alarm)

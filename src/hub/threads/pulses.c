@@ -9,6 +9,7 @@
 #include "base/str.h"
 #include "base/thread.h"
 #include "core/staff/linked_phone.h"
+#include "features/emergency/alarm_trust.h"
 #include "service/staff_api/news.h"
 
 struct held {
@@ -26,6 +27,7 @@ struct pulses {
     TAILQ_HEAD(, held) held; /* the oldest first */
     struct store *store;
     int64_t seen_version;
+    instant deadline_at; /* when an alarm next becomes late, or 0 */
 };
 
 /* What one look has found out about a station, for the next page of that station. */
@@ -41,6 +43,7 @@ struct look {
     struct finding *findings;
     int64_t last, now_ms;
     bool is_changed; /* the database, by an op or otherwise */
+    bool has_deadline_passed;
 };
 
 static void release(struct pulses *pulses, struct held *held, enum pulse_word word)
@@ -83,10 +86,22 @@ static void look_at(struct pulses *pulses, struct look *look, struct held *held)
         release(pulses, held, PULSE_OUT);
         return;
     }
-    bool is_news = pulse->after < look->last && has_news(pulses, look, pulse);
+    bool is_news =
+        look->has_deadline_passed || (pulse->after < look->last && has_news(pulses, look, pulse));
     pulse->after = look->last;
     if (is_news || look->now_ms >= held->until_ms) {
         release(pulses, held, is_news ? PULSE_NEWS : PULSE_SAME);
+    }
+}
+
+/* No op tells that an alarm has become late, but a page must not go on saying that help is on the
+ * way. This is rare, so the pages of all stations hear of it. */
+static void look_at_deadlines(struct pulses *pulses, struct look *look)
+{
+    instant now = pulses->env->wall(pulses->env->ctx);
+    look->has_deadline_passed = pulses->deadline_at != 0 && now >= pulses->deadline_at;
+    if (look->is_changed || look->has_deadline_passed) {
+        pulses->deadline_at = alarm_find_next_deadline(pulses->store, now);
     }
 }
 
@@ -98,6 +113,7 @@ static void look_at_all(struct pulses *pulses)
                         .now_ms = pulses->env->mono_ms(pulses->env->ctx),
                         .is_changed = version != pulses->seen_version};
     pulses->seen_version = version;
+    look_at_deadlines(pulses, &look);
     for (struct held *held = TAILQ_FIRST(&pulses->held), *next; held != NULL; held = next) {
         next = TAILQ_NEXT(held, others);
         look_at(pulses, &look, held);

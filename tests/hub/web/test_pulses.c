@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/staff/member.h"
+#include "features/emergency/alarm.h"
 #include "hub/threads/pulses.h"
 #include "hub/web/browser.h"
 #include "service/staff_api/news.h"
@@ -77,6 +78,36 @@ static void test_news(struct counter_world *home, struct pulses *pulses, struct 
     CHECK(hears(&far_page, same));
 }
 
+/* No op is made when the taker's time runs out. */
+static void test_a_late_taker(struct counter_world *home, struct pulses *pulses, struct browser *li)
+{
+    static struct waiter page;
+    struct store *hub = home->world.hub.store;
+    struct apply_context context = {.arrived_at = home->world.clock.wall, .by_staff = true};
+    struct op_id op;
+    struct verdict verdict;
+    char id[ALARM_ID_SIZE], body[100];
+    CHECK_INT(store_submit(hub, OP_WHISTLE,
+                           "{\"by\":\"li\",\"station\":\"demo\",\"kind\":\"water\",\"minutes\":5}",
+                           NULL, &context, &op, &verdict),
+              OK);
+    hex_encode(op.bytes, sizeof op.bytes, id);
+    (void)snprintf(body, sizeof body, "{\"op\":\"%s\",\"by\":\"li\"}", id);
+    wait_at(pulses, li, &page);
+    CHECK_INT(store_submit(hub, OP_ALARM_TAKE, body, NULL, &context, NULL, &verdict), OK);
+    CHECK(hears(&page, "news "));
+    /* First the alarm is due, and then her least time for the way ends. */
+    for (int i = 0; i < 2; i++) {
+        look(li, "");
+        CHECK(says(li, "在路上"));
+        wait_at(pulses, li, &page);
+        home->world.clock.wall += 5 * MINUTE_S + 1;
+        CHECK(hears(&page, "news "));
+    }
+    look(li, "");
+    CHECK(says(li, "还没报到场") && !says(li, "在路上"));
+}
+
 static void test_tabs_and_the_end(struct counter_world *home, struct pulses *pulses,
                                   struct browser *li, struct browser *far)
 {
@@ -113,6 +144,7 @@ int main(void)
                                     .mechanisms = store_mechanisms(home.world.hub.store)};
     CHECK_INT(pulses_start(&options, home.counter, take_text_of, &pulses, why, sizeof why), OK);
     test_news(&home, pulses, &li, &far);
+    test_a_late_taker(&home, pulses, &li);
     test_tabs_and_the_end(&home, pulses, &li, &far);
     look(&li, "");
     sign_in(&li, home.badge, pin);
