@@ -9,7 +9,7 @@ facts:
   amenities: [places, percent, minutes]
   broadcasts: [live, replay, programme]
   calendar: [terms]
-  emergency: [neighbours, stock, stock_days]
+  emergency: [neighbours, stock, stock_days, police_text]
   escalation: [open]
   figures: [measure, of]
   gifts: [from, until, opens, closes]

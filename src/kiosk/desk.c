@@ -4,6 +4,7 @@
 #include "core/i18n/msg/tickets.h"
 #include "core/i18n/text.h"
 #include "features/emergency/alarm.h"
+#include "features/emergency/press.h"
 #include "features/help_calls/call.h"
 #include "features/help_calls/rules.h"
 #include "features/order_slips/desk_order.h"
@@ -272,7 +273,7 @@ static bool is_wanted(struct shell *shell, const struct order *order)
     }
     if (order->event == OP_SOS) {
         struct alarm alarm;
-        return alarm_find(shell->data.reader, order->ref, &alarm) && alarm.closed_at == 0 &&
+        return press_find_alarm(shell->data.reader, order->ref, &alarm) && alarm.closed_at == 0 &&
                alarm.arrived_at == 0;
     }
     if (order->event != OP_CALL) {

@@ -285,6 +285,11 @@ static void test_content_waits(struct world *world)
     CHECK(visit_takes_content(app, since_ms));
     app_home(app);
     CHECK(visit_takes_content(app, world->mono_ms));
+    /* The emergency screen must not show a duty phone that has changed. */
+    fill_in(world);
+    app_go(app, SCREEN_SOS, "");
+    CHECK(visit_takes_content(app, world->mono_ms));
+    app_home(app);
 }
 
 static bool says(struct world *world, const char *words)

@@ -77,9 +77,18 @@ static sqlite3_stmt *prepare(sqlite3 *db, struct buf *sql)
     return statement;
 }
 
-static void put_column(const char *name, const char *type, struct buf *add, struct buf *remove)
+/* A press rightly joins any untaken alarm of its kiosk, so look-alike alarms are of other kiosks.
+ */
+static bool always_differs(const char *table, const char *column)
 {
-    const char *differs = is_listed(id_columns, name)        ? "1"
+    return is_listed(id_columns, column) ||
+           (str_equal(table, "alarm") && str_equal(column, "kiosk"));
+}
+
+static void put_column(const char *table, const char *name, const char *type, struct buf *add,
+                       struct buf *remove)
+{
+    const char *differs = always_differs(table, name)        ? "1"
                           : is_listed(station_columns, name) ? "l.is_far"
                                                              : NULL;
     if (differs != NULL && str_equal(type, "TEXT")) {
@@ -106,7 +115,7 @@ static void prepare_table(sqlite3 *db, struct table_copy *table)
     sqlite3_stmt *column = prepare(db, &sql);
     for (int i = 0; sqlite3_step(column) == SQLITE_ROW; i++) {
         buf_puts(&add, i > 0 ? ", " : "");
-        put_column((const char *)sqlite3_column_text(column, 1),
+        put_column(table->name, (const char *)sqlite3_column_text(column, 1),
                    (const char *)sqlite3_column_text(column, 2), &add, &remove);
     }
     sqlite3_finalize(column);

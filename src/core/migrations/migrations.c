@@ -605,6 +605,7 @@ const char *const migrations[][MIGRATION_PARTS_MAX] = {
     {format_56_roles, format_56_news},
     {format_57_use},
     {format_58_tellings},
+    {format_59_presses},
 };
 
 const int migrations_len = (int)(sizeof migrations / sizeof migrations[0]);

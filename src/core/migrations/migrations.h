@@ -120,6 +120,8 @@ extern const char format_56_news[];
 extern const char format_57_use[];
 /* The parts of format 58. */
 extern const char format_58_tellings[];
+/* The parts of format 59. */
+extern const char format_59_presses[];
 
 /* The SQL that makes the report views again; it is run after every migration. */
 extern const char *const report_views[]; /* ends with NULL */

@@ -19,6 +19,7 @@
 #include "features/emergency/alarm_trust.h"
 #include "features/emergency/content.h"
 #include "features/emergency/pages.h"
+#include "features/emergency/press.h"
 
 enum { AHEAD_MAX = 8 };
 
@@ -211,7 +212,12 @@ static void raise_judge(struct application *a)
 static void raise_effect(struct application *a)
 {
     struct alarm news;
-    if (news_of_raising(a, &news)) {
+    if (!news_of_raising(a, &news)) {
+        return;
+    }
+    if (news.kind[0] == '\0' && row_int(a->body.json, "again") != 0) {
+        press_place(a, &news);
+    } else {
         alarm_row_add(a->store, &news);
         alarm_row_mark(a->store, news.id);
     }
@@ -256,7 +262,9 @@ static enum reason against_move(struct application *a)
     if (!news_of_move(a, &news)) {
         return REASON_BAD_BODY;
     }
-    if (!alarm_find(a->store, news.id, &alarm) || alarm.closed_at != 0) {
+    bool is_known = a->kind == OP_SOS_OFF ? press_find_alarm(a->store, news.id, &alarm)
+                                          : alarm_find(a->store, news.id, &alarm);
+    if (!is_known || alarm.closed_at != 0) {
         return REASON_NOT_ALLOWED_NOW;
     }
     if (a->kind == OP_SOS_OFF) {
@@ -285,10 +293,29 @@ static void move_judge(struct application *a)
 
 static void move_effect(struct application *a)
 {
-    struct alarm news;
-    if (news_of_move(a, &news)) {
-        alarm_row_add(a->store, &news);
-        alarm_row_mark(a->store, news.id);
+    struct alarm news, before;
+    struct alarm_press press;
+    if (!news_of_move(a, &news)) {
+        return;
+    }
+    bool is_joined = press_find_joined(a->store, news.id, &press);
+    if (is_joined && a->kind == OP_SOS_OFF) {
+        press_withdraw(a->store, &press);
+        return;
+    }
+    if (is_joined) {
+        press_separate(a->store, &press);
+    }
+    bool was_open = alarm_find(a->store, news.id, &before) && before.closed_at == 0;
+    alarm_row_add(a->store, &news);
+    alarm_row_mark(a->store, news.id);
+    if (!was_open) {
+        return; /* Its first end has answered the presses that are left. */
+    }
+    if (a->kind == OP_SOS_OFF) {
+        press_place_later(a, news.id, 0);
+    } else if (is_hub(a->store)) { /* Staff at a kiosk have seen every press that it knows. */
+        press_place_later(a, news.id, alarm_time_of(a, a->judged_at));
     }
 }
 
@@ -363,9 +390,23 @@ static void run_lapse(struct store *store, const struct due_row *due, instant no
 
 /* ---- ahead of its op ---- */
 
+/* `n` counts the entries so far. */
+static void put_if_untold(struct store *store, const struct alarm *alarm, size_t *n,
+                          struct buf *out)
+{
+    if (!alarm_is_told(store, alarm)) {
+        buf_puts(out, (*n)++ == 0 ? ",\"ahead\":[" : ",");
+        put_raised(alarm, out);
+        if (press_is_again(store, alarm)) {
+            put_int(out, "again", 1);
+        }
+        buf_putc(out, '}');
+    }
+}
+
 bool alarm_put_ahead(struct store *store, struct buf *out)
 {
-    struct alarm alarm;
+    struct alarm alarm, presses[AHEAD_MAX];
     size_t n = 0;
     struct query *query =
         db_query(store->db,
@@ -374,38 +415,55 @@ bool alarm_put_ahead(struct store *store, struct buf *out)
                  "");
     while (n < AHEAD_MAX && query_next(query)) {
         alarm_row_read(query, &alarm);
-        if (!alarm_is_told(store, &alarm)) {
-            buf_puts(out, n++ == 0 ? ",\"ahead\":[" : ",");
-            put_raised(&alarm, out);
-            buf_putc(out, '}');
-        }
+        put_if_untold(store, &alarm, &n, out);
     }
     query_end(query);
+    size_t presses_len = press_list_unplaced(store, presses, AHEAD_MAX - n);
+    for (size_t i = 0; i < presses_len; i++) {
+        put_if_untold(store, &presses[i], &n, out);
+    }
     buf_puts(out, n > 0 ? "]" : "");
     return n > 0;
 }
 
-void alarm_raise_ahead(struct store *store, const struct alarm *alarm, instant now)
+static void submit_ahead(struct store *store, const struct alarm *alarm, bool is_again, instant now)
 {
     struct buf body = {0};
     put_raised(alarm, &body);
     if (alarm->station[0] != '\0') {
         put_text(&body, "station", alarm->station);
     }
+    if (is_again) {
+        put_int(&body, "again", 1);
+    }
     buf_putc(&body, '}');
     due_submit(store, OP_ALARM_AHEAD, alarm->id, 0, body.data, now);
     buf_fini(&body);
 }
 
-void alarm_hear_ahead(struct store *store, const char *kiosk, const json_t *ahead, instant now)
+void alarm_raise_ahead(struct store *store, const struct alarm *alarm, instant now)
+{
+    submit_ahead(store, alarm, false, now);
+}
+
+static void hear_entries(struct store *store, const char *kiosk, const json_t *ahead, bool is_again,
+                         instant now)
 {
     struct alarm said, known;
     for (size_t i = 0; i < json_array_size(ahead) && i < AHEAD_MAX; i++) {
-        if (take_raised(json_array_get(ahead, i), &said) && str_equal(said.kiosk, kiosk) &&
-            !alarm_find(store, said.id, &known)) {
-            alarm_raise_ahead(store, &said, now);
+        const json_t *entry = json_array_get(ahead, i);
+        if ((row_int(entry, "again") != 0) == is_again && take_raised(entry, &said) &&
+            str_equal(said.kiosk, kiosk) && !press_find_alarm(store, said.id, &known)) {
+            submit_ahead(store, &said, is_again, now);
         }
     }
+}
+
+/* An alarm must be known before the presses that join it. */
+void alarm_hear_ahead(struct store *store, const char *kiosk, const json_t *ahead, instant now)
+{
+    hear_entries(store, kiosk, ahead, false, now);
+    hear_entries(store, kiosk, ahead, true, now);
 }
 
 /* ---- replication, under ID/STATION ---- */
@@ -457,6 +515,9 @@ static void put_alarm(struct store *store, const char *key)
     if (alarm.dropped_at != 0) {
         put_int(&body, "dropped_at", alarm.dropped_at);
     }
+    if (alarm.kind[0] == '\0') {
+        press_put(store, alarm.id, &body);
+    }
     alarm_names_put(store, &alarm, key + ALARM_ID_SIZE, &body);
     buf_putc(&body, '}');
     snprintf(scope, sizeof scope, "station:%s", key + ALARM_ID_SIZE);
@@ -489,6 +550,7 @@ static void merge_alarm(struct store *store, const char *key, const char *text, 
     alarm_names_merge(store, body);
     alarm_row_add(store, &news);
     alarm_row_set_place(store, &news);
+    press_merge(store, &news, body);
 }
 
 static bool is_over(struct store *store, const char *key, instant before)
@@ -499,6 +561,7 @@ static bool is_over(struct store *store, const char *key, instant before)
 
 static void forget(struct store *store, instant before)
 {
+    press_forget(store, before);
     db_run(store->db, "DELETE FROM alarm WHERE closed_at > 0 AND closed_at < ?1", "i", before);
 }
 
@@ -520,7 +583,8 @@ static const struct replica_row rows[] = {
     {"alarm", PHASE_LAST, put_alarm, merge_alarm, alarm_drop_lost, is_over, forget},
     {0},
 };
-static const struct derived_row derived[] = {{"alarm", ALARM_COLUMNS}, {0}};
+static const struct derived_row derived[] = {
+    {"alarm", ALARM_COLUMNS}, {"alarm_press", PRESS_COLUMNS}, {0}};
 const struct mechanism mechanism_alarm = {.schema = &emergency_schema,
                                           .catalogue = &emergency_catalogue,
                                           .ops = ops,

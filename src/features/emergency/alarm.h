@@ -2,13 +2,13 @@
  * somebody has it. What happened at a terminal is a fact and accepted there, line or not; and each
  * move only adds to what is known, so that all nodes agree in whatever order they hear of them.
  *
- *   sos                                       a visitor, at this terminal
+ *   sos           [again]                     a visitor, at this terminal (press.h)
  *   sos_off       op                          … pressed it by mistake
  *   whistle       by station kind minutes what_zh what_en where_zh where_en
  *                                             (the words go along: neighbours lack the content)
  *   alarm_take    op by [to link_at] [after]    alarm_arrive  op by [after]
  *   alarm_close   op by result
- *   alarm_ahead   op kiosk kind at due_at what_zh … [request_ticket] [discreet]
+ *   alarm_ahead   op kiosk kind at due_at what_zh … [request_ticket] [discreet] [again]
  *                                             (the hub's: alarm_raise_ahead)
  *   alarm_take_by_link  op member             (the hub's: the holder of a link chose this name)
  *   alarm_link_lapse    op [after]            (the hub's: nobody confirmed that in time;
@@ -65,7 +65,7 @@ struct alarm {
     char confirmed_by[CONTENT_ID_SIZE]; /* the member who confirmed that taken_by is going */
     instant dropped_at;                 /* Takings up to this time no longer count. */
     char ticket[TICKET_SIZE];           /* of the request that has raised it (life.h), or "" */
-    bool is_discreet; /* No kiosk and no list may show it, and its words are neutral. */
+    bool is_discreet;                   /* No kiosk may show it, and its words are neutral. */
 };
 
 /* When its taking by link lapses. */

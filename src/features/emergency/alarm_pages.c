@@ -23,7 +23,9 @@
 #include "features/emergency/alarm_names.h"
 #include "features/emergency/content.h"
 #include "features/emergency/cry.h"
+#include "features/emergency/life.h"
 #include "features/emergency/pages.h"
+#include "features/emergency/press.h"
 #include "lib/db/db.h"
 
 enum { REMINDED_MAX = 4, PAST_DAYS = 31 };
@@ -36,9 +38,13 @@ const char *alarm_words(const struct alarm *alarm, struct text station_name, con
     if (alarm->kind[0] == '\0') {
         return text_fmt(arena, lang, MSG_ALARM_SOS_AT, name);
     }
-    const char *words = arena_printf(
-        arena, "%s · %s", text_in((struct text){alarm->what[LANG_ZH], alarm->what[LANG_EN]}, lang),
-        text_in((struct text){alarm->where[LANG_ZH], alarm->where[LANG_EN]}, lang));
+    const char *what = text_in((struct text){alarm->what[LANG_ZH], alarm->what[LANG_EN]}, lang);
+    if (cry_is(alarm)) {
+        return what;
+    }
+    const char *words =
+        arena_printf(arena, "%s · %s", what,
+                     text_in((struct text){alarm->where[LANG_ZH], alarm->where[LANG_EN]}, lang));
     return str_equal(alarm->station, here)
                ? words
                : text_fmt(arena, lang, MSG_ALARM_NEXT_DOOR, name, words);
@@ -87,8 +93,12 @@ const char *alarm_say_state(struct ledger_call *call, const struct alarm *alarm)
                                                 : alarm->is_by_link ? MSG_ALARM_GOING_BY_LINK
                                                                     : MSG_ALARM_GOING,
                                                 name_of(call, alarm->taken_by));
-    if (is_there) {
+    if (is_there || cry_is(alarm)) {
         return who;
+    }
+    instant pressed_at = press_find_last(call->store, alarm);
+    if (pressed_at != 0) {
+        who = LP(call, "%s · %s", who, LF(call, MSG_ALARM_PRESSED_AGAIN, moment(call, pressed_at)));
     }
     return LP(call, "%s · %s", who,
               LF(call, call->now > alarm->due_at ? MSG_ALARM_WAS_DUE : MSG_ALARM_DUE,
@@ -129,10 +139,34 @@ static size_t put_open(struct ledger_call *call, size_t most)
     return n;
 }
 
+size_t alarm_list_discreet(struct store *store, const struct member *member, const char *station,
+                           struct arena *arena, struct alarm **out)
+{
+    size_t n = life_list_discreet(store, member, arena, out), kept = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (str_equal((*out)[i].station, station)) {
+            (*out)[kept++] = (*out)[i];
+        }
+    }
+    return kept;
+}
+
+static void put_discreet(struct ledger_call *call)
+{
+    struct alarm *open = NULL;
+    size_t n = alarm_list_discreet(call->store, call->member, call->station, call->arena, &open);
+    for (size_t i = 0; i < n; i++) {
+        ledger_add(call, row_of(call, &open[i], LP(call, "discreet.%zu", i + 1)));
+    }
+}
+
 static void show_all(struct ledger_call *call, const struct emergency *emergency)
 {
     struct alarm *past = NULL;
     ledger_title(call, LT(call, MSG_ALARM_TITLE), LT(call, MSG_ALARM_LINE));
+    if (call->is_browser) { /* Bystanders can read a kiosk's screen. */
+        put_discreet(call);
+    }
     put_open(call, SIZE_MAX);
     if (emergency != NULL) {
         ledger_heading(call, LT(call, MSG_ALARM_WHAT));

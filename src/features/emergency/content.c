@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/departed.h"
 #include "core/content/catalogue/part.h"
+#include "core/domain/police_text.h"
 
 enum { MINUTES_MAX = 1440, COUNT_MAX = 100000, STOCK_DAYS = 30, STOCK_DAYS_MAX = 366 };
 
@@ -42,6 +43,7 @@ static void read_emergency(struct reader *reader, const json_t *row, void *to)
     out->id = read_string(reader, row, "id");
     out->station = read_string(reader, row, "station");
     out->page = read_string(reader, row, "page");
+    out->police_text = read_string(reader, row, "police_text");
     out->neighbours = read_strings(reader, row, "neighbours", &out->neighbours_len);
     out->stock_days = read_int(reader, row, "stock_days", STOCK_DAYS, 1, STOCK_DAYS_MAX);
     const json_t *array = read_array(reader, row, "alarms", &out->alarms_len);
@@ -89,6 +91,13 @@ const struct response *emergency_find_response(const struct emergency *emergency
         }
     }
     return NULL;
+}
+
+const char *emergency_find_police_text(const struct catalogue *catalogue, const char *station)
+{
+    const struct emergency *emergency = catalogue_find_emergency(catalogue, station);
+    return emergency != NULL && emergency->police_text[0] != '\0' ? emergency->police_text
+                                                                  : POLICE_TEXT_NATIONAL;
 }
 
 static const struct catalogue_kind kinds[] = {

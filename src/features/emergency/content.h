@@ -53,13 +53,16 @@ struct emergency {
     size_t responses_len;
     const struct reserve *stock;
     size_t stock_len;
-    int32_t stock_days; /* between two checks */
+    int32_t stock_days;      /* between two checks */
+    const char *police_text; /* the number at which the police take texts, or "" */
 };
 
 /* NULL: there is none; catalogue and emergency may be NULL. */
 const struct emergency *catalogue_find_emergency(const struct catalogue *catalogue,
                                                  const char *station);
 const struct response *emergency_find_response(const struct emergency *emergency, const char *id);
+/* Returns the number at which the station's police take texts; by default the national one. */
+const char *emergency_find_police_text(const struct catalogue *catalogue, const char *station);
 
 CATALOGUE_LIST(catalogue_emergencies, struct emergency, CONTENT_EMERGENCY)
 

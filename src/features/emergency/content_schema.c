@@ -45,6 +45,7 @@ static const struct rule emergency_rules[] = {
     LIST_OF("responses", OPTIONAL, &response_item, 1, 8),
     LIST_OF("stock", OPTIONAL, &reserve_item, 1, 40),
     INT("stock_days", OPTIONAL, 1, 366),
+    PHONE_NUMBER("police_text", OPTIONAL),
 };
 SHAPE(emergency, "a station's emergencies", NULL);
 

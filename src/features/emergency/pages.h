@@ -13,5 +13,9 @@ const char *alarm_words(const struct alarm *alarm, struct text station_name, con
                         enum lang lang, struct arena *arena);
 /* Names the taker and the due time, or says how the alarm has ended. */
 const char *alarm_say_state(struct ledger_call *call, const struct alarm *alarm);
+/* Hub: lists the station's open discreet alarms that concern the member. Only the staff web page
+ * shows them. Returns how many. */
+size_t alarm_list_discreet(struct store *store, const struct member *member, const char *station,
+                           struct arena *arena, struct alarm **out);
 
 #endif

@@ -10,6 +10,7 @@
 #include "core/store/early_move.h"
 #include "core/store/internal.h"
 #include "features/care/entry.h"
+#include "features/emergency/press.h"
 #include "features/escalation/care_alert.h"
 #include "features/escalation/care_news.h"
 #include "features/escalation/incident.h"
@@ -24,12 +25,33 @@
 #include "features/escalation/straight.h"
 #include "features/escalation/watch.h"
 
+/* The op may have joined a press to another alarm of that kiosk, or made an alarm of one. */
+static void hear_presses(struct application *a, const char *kiosk)
+{
+    struct query *untaken = db_query(a->store->db,
+                                     "SELECT id FROM alarm WHERE closed_at = 0 AND taken_at = 0"
+                                     " AND kind = '' AND kiosk = ?1 ORDER BY id",
+                                     "s", kiosk);
+    while (query_next(untaken)) {
+        const char *id = query_text(untaken, 0);
+        if (press_has_joined_by(a->store, id, a->n)) {
+            ladder_repeat(a->store, id);
+        } else {
+            ladder_wake(a->store, REACH_ALARM, id);
+        }
+    }
+}
+
 static void hear_alarm(struct application *a)
 {
     char id[2 * OP_ID_SIZE + 1];
+    struct alarm alarm;
     bool is_raised = a->kind == OP_SOS || a->kind == OP_WHISTLE;
     hex_encode(is_raised ? a->op->id.bytes : a->body.op.bytes, OP_ID_SIZE, id);
     ladder_wake(a->store, REACH_ALARM, id);
+    if (press_find_alarm(a->store, id, &alarm) && alarm.kind[0] == '\0') {
+        hear_presses(a, alarm.kiosk);
+    }
 }
 
 /* The request now waits for somebody, or for somebody else. */

@@ -14,6 +14,7 @@
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "features/emergency/alarm.h"
+#include "features/emergency/press.h"
 #include "features/escalation/job_standing.h"
 #include "features/escalation/request_gist.h"
 #include "lib/messaging/variable.h"
@@ -88,6 +89,12 @@ static const char *say_reason(const struct message_context *context,
                    ? text_fmt(context->arena, lang, MSG_FOLLOW_DOOR_ROUND,
                               text_clock(context->arena, incident->due_at))
                    : text_get(lang, MSG_FOLLOW_DOOR_ROUND_LATE);
+    }
+    instant pressed_at =
+        incident->alarm != NULL ? press_find_last(context->store, incident->alarm) : 0;
+    if (pressed_at != 0 && pressed_at > incident->alarm->dropped_at) {
+        return text_fmt(context->arena, lang, MSG_ALARM_PRESSED_AGAIN,
+                        text_moment(context->arena, lang, pressed_at, context->now));
     }
     bool was_dropped = incident->alarm != NULL && incident->alarm->dropped_at != 0;
     return was_dropped            ? text_get(lang, MSG_FOLLOW_DROPPED)

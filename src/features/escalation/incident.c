@@ -25,6 +25,7 @@
 #include "features/emergency/alarm.h"
 #include "features/emergency/cry.h"
 #include "features/emergency/life.h"
+#include "features/emergency/press.h"
 #include "features/escalation/content.h"
 #include "features/escalation/job_standing.h"
 #include "features/escalation/reach.h"
@@ -98,6 +99,8 @@ static bool read_alarm(struct store *store, struct arena *arena, struct incident
     out->due_at = alarm->due_at;
     out->moved_at = alarm->lapsed_at != 0 ? alarm->lapsed_at : alarm->raised_at;
     out->moved_at = alarm->dropped_at > out->moved_at ? alarm->dropped_at : out->moved_at;
+    instant pressed_at = press_find_last(store, alarm);
+    out->moved_at = pressed_at > out->moved_at ? pressed_at : out->moved_at;
     out->alarm = alarm;
     out->staff = alarm->taken_by;
     out->result = alarm->result;

@@ -248,6 +248,13 @@ static bool is_set_back(const struct message_context *context, const struct ladd
     return context->now < ladder->written_at - MINUTE_S;
 }
 
+/* The time is part of every key, so it must differ from that of each ladder before. */
+static instant find_beginning(const struct message_context *context, const struct ladder *ladder)
+{
+    instant last = ladder->at.began_at;
+    return last >= context->now && last < context->now + MINUTE_S ? last + 1 : context->now;
+}
+
 static void begin(const struct message_context *context, const struct incident *incident,
                   struct ladder *ladder)
 {
@@ -258,8 +265,7 @@ static void begin(const struct message_context *context, const struct incident *
     ladder->step = STEP_USUAL;
     ladder->at = (struct message_round){
         .round = is_resumed || was_tried ? ROUND_MANAGER : 0,
-        /* It is part of every key, so it must differ from that of the ladder before. */
-        .began_at = context->now == ladder->at.began_at ? context->now + 1 : context->now,
+        .began_at = find_beginning(context, ladder),
         .has_lapsed = is_resumed,
         /* Neighbours who have not heard of an end yet must hear of the next one. */
         .has_neighbours = (is_resumed || ladder->next_at != 0) && ladder->at.has_neighbours};
@@ -275,6 +281,24 @@ static void begin(const struct message_context *context, const struct incident *
     notification_supersede(context->store, topic_of_end(context, incident), incident->ref,
                            arena_printf(context->arena, "%s/%s/%" PRId64 "/", incident->topic,
                                         incident->ref, ladder->at.began_at));
+}
+
+/* The ladder keeps its height and its next round, so that pressing again and again cannot keep the
+ * manager or the neighbours from being called. */
+static void begin_again(const struct message_context *context, struct ladder *ladder)
+{
+    bool is_at_top = ladder->at.round >= ROUND_NEIGHBOURS;
+    ladder->step = STEP_USUAL;
+    ladder->at.began_at = find_beginning(context, ladder);
+    if (is_at_top) {
+        ladder->at.round = ROUND_NEIGHBOURS;
+    } else if (context->now >= ladder->next_at) {
+        ladder->at.round++;
+    }
+    instant next_at = context->now + ladder_wait_after(context->settings, ladder->at.round);
+    if (is_at_top || context->now >= ladder->next_at || next_at < ladder->next_at) {
+        ladder->next_at = next_at;
+    }
 }
 
 static void begin_reminding(const struct message_context *context, struct ladder *ladder)
@@ -325,6 +349,8 @@ static instant climb(const struct message_context *context, const struct inciden
     instant morning = incident->can_wait ? escalation_after_quiet(context->settings, now) : now;
     if (is_new) {
         begin(context, incident, ladder);
+    } else if (ladder->step == STEP_REPEATING) {
+        begin_again(context, ladder);
     } else if (ladder->step != STEP_REMINDING && has_run_out(context, incident, ladder)) {
         ladder->step = STEP_REMINDING;
         ladder->next_at = now;
@@ -576,6 +602,13 @@ void ladder_restart(struct store *store, const char *topic, const char *ref)
     db_run(store->db, "UPDATE ladder SET state = ?3 WHERE topic = ?1 AND ref = ?2", "ssi", topic,
            ref, (int64_t)INCIDENT_CLOSED);
     ladder_wake(store, topic, ref);
+}
+
+void ladder_repeat(struct store *store, const char *alarm)
+{
+    db_run(store->db, "UPDATE ladder SET step = ?3 WHERE topic = ?1 AND ref = ?2 AND state = ?4",
+           "ssii", REACH_ALARM, alarm, (int64_t)STEP_REPEATING, (int64_t)INCIDENT_WAITING);
+    ladder_wake(store, REACH_ALARM, alarm);
 }
 
 void ladder_note_outcome(struct store *store, const char *topic, const char *ref)

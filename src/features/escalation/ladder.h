@@ -44,6 +44,8 @@ void ladder_wake_known(struct store *store, const char *topic, const char *ref);
 void ladder_renew(struct store *store, const char *topic, const char *ref);
 /* The same for one that has become more urgent: its ladder begins again in any case. */
 void ladder_restart(struct store *store, const char *topic, const char *ref);
+/* The same for an alarm that a visitor has asked for again: all who were called are called anew. */
+void ladder_repeat(struct store *store, const char *alarm);
 /* Wakes every running ladder, and begins one for what has been waiting for less than a day. */
 void ladder_wake_all(struct store *store, instant now);
 /* Wakes the ladders of taken alarms, because an account may have ended. */

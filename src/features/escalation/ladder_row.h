@@ -10,6 +10,7 @@ enum step {
     STEP_ASKED,     /* an answer from staff */
     STEP_REMINDING, /* the daily reminder */
     STEP_RESTING,   /* the end of the quiet hours */
+    STEP_REPEATING, /* nothing: a visitor has asked again, and the calls start again at once */
 };
 
 struct ladder {

@@ -17,6 +17,7 @@
 #include "features/emergency/alarm.h"
 #include "features/emergency/cry.h"
 #include "features/emergency/pages.h"
+#include "features/emergency/press.h"
 #include "features/escalation/job_standing.h"
 #include "features/escalation/on_duty.h"
 #include "features/escalation/reach.h"
@@ -488,6 +489,11 @@ const char *message_alarm_variables(const struct message_context *context,
                                     const struct incident *incident, instant began_at)
 {
     instant at = incident->raised_at != 0 ? incident->raised_at : began_at;
+    /* A call that named an earlier day would make a new press sound like a forgotten alarm. */
+    if (incident->alarm != NULL && context->now - at >= DAY_S / 2) {
+        instant pressed_at = press_find_last(context->store, incident->alarm);
+        at = pressed_at != 0 ? pressed_at : at;
+    }
     /* The hour and the date do not fit together. */
     const char *time = context->now - at < DAY_S / 2 ? text_clock(context->arena, at)
                                                      : text_date(context->arena, LANG_ZH, at);

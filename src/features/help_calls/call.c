@@ -13,10 +13,12 @@
 /* A call c is part of an alarm if the same kiosk's 紧急求助 followed within five minutes. Staff
  * then see only the alarm, and the call ends with it, unless it has an errand of its own.
  * Kiosks up to 0.8 call just after each alarm. */
+#define IS_NEAR_CALL " BETWEEN c.called_at - 10 AND c.called_at + 300"
 #define OF_ITS_ALARM                                                                               \
     " FROM alarm a WHERE a.kiosk = c.kiosk AND a.kind = ''"                                        \
     " AND c.screen NOT IN('" CALL_TO_CHECK_IN "', '" CALL_TO_LOOK_UP "')"                          \
-    " AND a.raised_at BETWEEN c.called_at - 10 AND c.called_at + 300"
+    " AND (a.raised_at" IS_NEAR_CALL " OR EXISTS (SELECT 1 FROM alarm_press p"                     \
+    " WHERE p.alarm = a.id AND p.is_withdrawn = 0 AND p.pressed_at" IS_NEAR_CALL "))"
 #define HAS_OPEN_ALARM "EXISTS (SELECT 1" OF_ITS_ALARM " AND a.closed_at = 0)"
 #define CLOSED_AT                                                                                  \
     "coalesce(c.closed_at, (SELECT min(a.closed_at)" OF_ITS_ALARM " AND a.closed_at > c.called_at))"

@@ -62,10 +62,15 @@ bool pace_phone_is_double(struct store *store, const struct phone_request *reque
     return is_double;
 }
 
+/* A press that has joined an alarm and restarted its calls (features/emergency/press.h) must get
+ * through as a new alarm would, so the messages before that restart do not count. */
 static bool is_first_of_alarm(struct store *store, const struct phone_request *request)
 {
     return request->priority == NOTIFICATION_ALARM &&
-           db_int(store->db, 0, "SELECT 1 FROM " TRIES " WHERE " ARE_ABOUT_RECORD " LIMIT 1",
+           db_int(store->db, 0,
+                  "SELECT 1 FROM " TRIES " WHERE " ARE_ABOUT_RECORD " AND NOT EXISTS"
+                  " (SELECT 1 FROM ladder l JOIN alarm_press p ON p.alarm = l.ref"
+                  "  WHERE l.topic = ?3 AND l.ref = ?4 AND l.began_at > n.created_at) LIMIT 1",
                   "siss", request->target, request->row, request->topic, request->ref) == 0;
 }
 

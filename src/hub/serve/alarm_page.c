@@ -13,6 +13,7 @@
 #include "core/staff/member.h"
 #include "core/store/body.h"
 #include "features/emergency/alarm.h"
+#include "features/emergency/press.h"
 #include "features/escalation/on_duty.h"
 #include "features/escalation/reach.h"
 #include "features/notifications/request_link.h"
@@ -291,6 +292,12 @@ static void write_waiting(struct link_page *page)
     const char *line = minutes < 1 || minutes >= 120
                            ? TEXT(page, MSG_ALARM_NOBODY)
                            : FMT(page, MSG_ALARM_LINK_WAITING, text_number(html->arena, minutes));
+    instant pressed_at = press_find_last(html->store, &page->alarm);
+    if (pressed_at != 0) {
+        line = arena_printf(html->arena, "%s · %s", line,
+                            FMT(page, MSG_ALARM_PRESSED_AGAIN,
+                                text_moment(html->arena, html->lang, pressed_at, html->now)));
+    }
     begin(page, "waits", what_happened(page), line);
     html_outcome(&page->html, "warn", why_still_waiting(page));
     put_facts(page);

@@ -413,6 +413,8 @@ static void count_work(struct navigation *navigation, const struct turn *turn)
         turn->overview);
     navigation->counts[NAV_EMERGENCY] =
         (int64_t)alarm_list_all(turn->store, navigation->station, 0, turn->arena, &alarms);
+    navigation->counts[NAV_EMERGENCY] += (int64_t)alarm_list_discreet(
+        turn->store, &turn->member, navigation->station, turn->arena, &alarms);
     if (may_administer(turn)) {
         navigation->counts[NAV_ADMIN] =
             kiosk_count_troubled(turn->store, navigation->station, desk.now, turn->arena);

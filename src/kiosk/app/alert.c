@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "features/emergency/alarm_names.h"
+#include "features/emergency/press.h"
 #include "kiosk/app/evacuation.h"
 #include "service/sync/client.h"
 
@@ -13,16 +14,24 @@ static bool is_current(const struct alarm *alarm, instant now)
            (alarm->arrived_at == 0 && now < alarm->taken_at + ALARM_TAKEN_SHOWN_S);
 }
 
-/* The visitor's own alarm, even when it is closed; otherwise the newest open one of this kiosk. */
-static const struct alarm *find_own(struct app *app, const struct alarm *open, size_t len)
+/* Looks for the alarm that the visitor's press has raised or joined, even if it is closed. */
+static void load_pressed(struct app *app)
+{
+    struct alert *alert = &app->model.alert;
+    struct alarm *own = arena_alloc(&app->model.arena, sizeof *own);
+    struct alarm_press press;
+    if (press_find_alarm(app->setup.store, app->visit.sos.id, own)) {
+        alert->own = own;
+        alert->has_withdrawn =
+            press_find_joined(app->setup.store, app->visit.sos.id, &press) && press.is_withdrawn;
+        alert->is_of_visitor = !alert->has_withdrawn;
+    }
+}
+
+/* Returns the newest open alarm that a visitor has raised at this kiosk. */
+static const struct alarm *find_earlier(struct app *app, const struct alarm *open, size_t len)
 {
     char kiosk[META_VALUE_MAX];
-    if (app->visit.sos.id[0] != '\0') {
-        struct alarm *own = arena_alloc(&app->model.arena, sizeof *own);
-        if (alarm_find(app->setup.store, app->visit.sos.id, own)) {
-            return own;
-        }
-    }
     if (len == 0 || !store_meta_get(app->setup.store, "kiosk", kiosk, sizeof kiosk)) {
         return NULL;
     }
@@ -53,7 +62,12 @@ void alert_load(struct app *app)
         alert->origin = origin;
     }
     alert->response = response_find_on(store, app->setup.catalogue, app->setup.station);
-    alert->own = find_own(app, open, alarms.n);
+    if (app->visit.sos.id[0] != '\0') {
+        load_pressed(app);
+    }
+    if (alert->own == NULL) {
+        alert->own = find_earlier(app, open, alarms.n);
+    }
     if (alert->own != NULL) {
         /* An older hub gets the alarm ahead of its op, which waits (service/sync/exchange.h). */
         alert->is_told = app->link.problem == SYNC_VERSION ||

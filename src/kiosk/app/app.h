@@ -397,7 +397,7 @@ struct pausing {
 struct sos {
     int64_t sending; /* the id of the intent under way (lasting.sos); 0: none is */
     bool has_failed;
-    char id[ALARM_ID_SIZE]; /* that this visitor raised; "": none */
+    char id[ALARM_ID_SIZE]; /* of this visitor's press (emergency/press.h); "": none */
 };
 
 /* A form that was left by 首页, and the way to where it stood; home offers it (visit_keep_form). */
@@ -487,6 +487,8 @@ struct alert {
     const struct alarm *ringing;       /* the newest that nobody has yet; else NULL */
     const struct alarm_origin *origin; /* … and its station */
     const struct alarm *own;           /* what was raised at this kiosk, if it still matters */
+    bool is_of_visitor;                /* … this visitor has raised or joined it */
+    bool has_withdrawn;                /* … she has joined it, and withdrawn her press */
     bool is_told;                      /* … others can know of it */
     struct reach reach;                /* … and whom the hub has told */
     char taker[MEMBER_NAME_SIZE];

@@ -152,8 +152,7 @@ void call_tap(struct app *app, struct effects *effects)
     const char *screen = app_screen(app)->name;
     const struct alarm *alarm = app->model.alert.own;
     /* Staff are being fetched for this visitor's emergency, and its screen says who is coming. */
-    if (alarm != NULL && str_equal(alarm->id, app->visit.sos.id) && alarm->closed_at == 0 &&
-        alarm->arrived_at == 0) {
+    if (app->model.alert.is_of_visitor && alarm->closed_at == 0 && alarm->arrived_at == 0) {
         if (app_location(app)->screen != SCREEN_SOS) {
             app_go(app, SCREEN_SOS, "");
         }

@@ -41,7 +41,6 @@ static inline enum crisis crisis_pick(enum crisis first, enum crisis second)
 enum crisis crisis_find(const char *typed);
 
 enum { CRISIS_LINES_MAX = 2 };
-#define CRISIS_POLICE_BY_TEXT "12110"
 
 struct crisis_help {
     const char *word; /* the name of its section in crisis.txt */
@@ -52,7 +51,7 @@ struct crisis_help {
     } lines[CRISIS_LINES_MAX];
     size_t lines_len;
     /* The sentence below the numbers. The page completes MSG_CRISIS_ALSO_DUTY with the duty phone,
-     * MSG_CRISIS_BY_TEXT with CRISIS_POLICE_BY_TEXT, and MSG_CRISIS_HERE with the address. */
+     * MSG_CRISIS_BY_TEXT with the police's number, and MSG_CRISIS_HERE with the address. */
     enum msg note;
     bool is_red; /* Bystanders notice red, so the more private crises are shown calmly. */
 };

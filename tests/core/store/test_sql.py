@@ -15,7 +15,7 @@ from pathlib import Path
 
 GROWING = {"op", "ticket", "booking", "request", "envelope", "feed", "ticket_event", "pool", "session",
            "call", "loan", "thing_act", "presence", "hand_out", "sighting", "concern", "alarm", "care_entry", "offer",
-           "need_order", "resident", "typed_text", "job", "job_step"}
+           "alarm_press", "need_order", "resident", "typed_text", "job", "job_step"}
 
 # (file, words of the text): why it may look at everything.
 MAY_SCAN = [

@@ -1,4 +1,6 @@
 yizhan_test(test_alarm SOURCES test_alarm.c LINKS store_fixture)
+yizhan_test(test_alarm_presses SOURCES test_press.c ../../system/sim/rng.c LINKS store_fixture)
+yizhan_long_tests(test_alarm_presses)
 
 yizhan_test(test_life SOURCES test_life.c life_scene.c ../escalation/stage.c LINKS store_fixture)
 yizhan_long_tests(test_life)

@@ -6,6 +6,7 @@
 #include "core/domain/number.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"
+#include "features/emergency/press.h"
 #include "features/escalation/reach.h"
 #include "features/escalation/stage.h"
 #include "support/check.h"
@@ -94,6 +95,48 @@ static void test_it_climbs_until_it_is_taken(void)
     stage_move(&stage, &stage.liu, OP_ALARM_CLOSE, id);
     stage_sync(&stage);
     CHECK_SENT(&stage, "neighbour alarm.closed, robot alarm.closed");
+    CHECK_INT(count_jobs(&stage), 0);
+    stage_stop(&stage);
+}
+
+static void press_again(struct stage *stage)
+{
+    char id[ALARM_ID_SIZE];
+    stage_clear(stage);
+    stage_make(stage, NULL, OP_SOS, press_make_body(stage->world.kiosks[0].store), id);
+    stage_sync(stage);
+}
+
+static void test_a_second_press_restarts_the_calls(void)
+{
+    static const char everybody[] =
+        CALL(DUTY_MOBILE) ", " CALL(NEXT_MOBILE) ", " CALL(HEAD_MOBILE) ", neighbour alarm.escalated, robot alarm.escalated, " TEXT(
+            DUTY_MOBILE) ", " TEXT(NEXT_MOBILE) ", " TEXT(HEAD_MOBILE);
+    struct stage stage;
+    char id[ALARM_ID_SIZE];
+    start_equipped(&stage, NULL, 0, 23);
+    raise_sos(&stage, id);
+    stage_pass(&stage, 2 * MINUTE_S);
+    press_again(&stage);
+    CHECK_SENT(&stage, CALL(DUTY_MOBILE) ", robot alarm.raised, " TEXT(DUTY_MOBILE));
+    CHECK(stage_has_said(&stage, "23:02 又有人求助"));
+    /* The press has not put off the call to the manager. */
+    stage_pass(&stage, MINUTE_S);
+    CHECK(strstr(stage_take_routes(&stage), CALL(HEAD_MOBILE)) != NULL);
+
+    /* By now the rest of each phone's limit is kept for new alarms. */
+    stage_pass(&stage, 16 * MINUTE_S);
+    press_again(&stage);
+    CHECK_SENT(&stage, everybody);
+
+    /* The rounds have given way to the daily reminder. */
+    stage_pass(&stage, 7 * DAY_S - 19 * MINUTE_S);
+    press_again(&stage);
+    CHECK(strstr(stage_take_routes(&stage), CALL(HEAD_MOBILE)) != NULL);
+    CHECK(stage_has_said(&stage, "time=23:00"));
+
+    stage_move(&stage, &stage.liu, OP_ALARM_CLOSE, id);
+    stage_sync(&stage);
     CHECK_INT(count_jobs(&stage), 0);
     stage_stop(&stage);
 }
@@ -571,6 +614,7 @@ static void test_a_curtain_that_stays_shut(void)
 int main(void)
 {
     test_it_climbs_until_it_is_taken();
+    test_a_second_press_restarts_the_calls();
     test_who_is_called_first();
     test_the_content_sets_the_waits_and_a_new_shift_is_called();
     test_a_failed_call_brings_the_next_people_forward();

@@ -218,6 +218,24 @@ static void test_a_call_beside_an_alarm(void)
     world_stop(&world);
 }
 
+static void test_a_call_before_a_second_press(void)
+{
+    struct world world;
+    struct op_id id;
+    struct call_row open[4];
+    world_start(&world, 1);
+    struct test_kiosk *kiosk = &world.kiosks[0];
+    submit(kiosk->store, &kiosk->env, OP_SOS, "{}", false, NULL);
+    world.clock.wall += 11 * MINUTE_S;
+    call(&world, 0, &id);
+    world_settle(&world);
+    CHECK_INT(call_open(world.hub.store, "demo", open, 4), 1);
+    submit(kiosk->store, &kiosk->env, OP_SOS, "{\"again\":1}", false, NULL);
+    world_settle(&world);
+    CHECK_INT(call_open(world.hub.store, "demo", open, 4), 0);
+    world_stop(&world);
+}
+
 int main(void)
 {
     test_a_call();
@@ -226,5 +244,6 @@ int main(void)
     test_restored();
     test_whose();
     test_a_call_beside_an_alarm();
+    test_a_call_before_a_second_press();
     return check_done();
 }

@@ -28,7 +28,7 @@ endforeach()
 add_test(NAME alarm_moves COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_alarm_moves.py)
 set_tests_properties(alarm_moves PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
 yizhan_long_tests(alarm_moves)
-yizhan_test_seconds(30 alarm_moves)
+yizhan_test_seconds(45 alarm_moves)
 foreach(source press_sos call_then_press_sos press_sos_then_call whistle press_home_button report_danger)
   add_test(NAME alarm_moves_all_${source} COMMAND ${Python3_EXECUTABLE} -B
     ${CMAKE_CURRENT_SOURCE_DIR}/test_alarm_moves.py -k printer -k without)

@@ -30,12 +30,13 @@ from stage import PATIENCE_S, StageTest, wait_until
 
 NAMES = {"li": "李姐", "wang": "王哥"}
 OTHER = {"li": "wang", "wang": "li"}
+UNANSWERED = "还没有人回话|还不知道有没有人看到|正在发通知"
 
 
 class State(typing.NamedTuple):
     phase: str  # waiting, linked, going, overdue, there or closed
     who: str = ""
-    has_waited: bool = False  # The visitor's visit at the kiosk has ended by itself.
+    has_waited: bool = False  # The visit of the last visitor who pressed has ended.
 
 
 def list_moves(state, source):
@@ -55,6 +56,15 @@ def list_moves(state, source):
         yield "take_by_link", "li", to("linked", "li")
         if source.is_request:
             yield "take_request", "li", to("going", "li")
+    if phase == "waiting" and source.is_sos:
+        for name in "press_again", "press_again_offline":
+            yield name, "", State("waiting")
+        yield "press_again_and_cancel", "", State("waiting", "", True)
+        yield "press_after_unheard_taking", "li", State("closed")
+    if phase == "overdue" and source.is_sos:
+        yield "press_after_unheard_drop", "", State("waiting")
+    if phase in ("linked", "going", "overdue", "there") and source.is_sos:
+        yield "press_for_another_alarm", "", State("closed")
     if phase == "linked":
         yield "confirm", OTHER[who], to("going", who)
         yield "take_over", OTHER[who], to("going", OTHER[who])
@@ -116,6 +126,7 @@ class Story:
     def __init__(self, test, source):
         self.test, self.source, self.hub, self.kiosk = test, source, test.hub, test.kiosk
         self.heard = len(test.hook.messages)
+        self.slips = self.presses = 0  # the desk's slips up to the first press, and later presses
         known = {row["id"] for row in self.hub.rows("SELECT id FROM alarm")}
         source.raise_alarm(test)
         self.row, = wait_until(lambda: [row for row in self.hub.rows("SELECT * FROM alarm")
@@ -162,6 +173,96 @@ class Story:
     def cancel(self, _):
         self.kiosk.tap("sos.off")
         self.kiosk.tap("sos.cancel")
+
+    def press_as_next_visitor(self):
+        if self.kiosk.settled().has("idle.continue"):
+            self.kiosk.tap("idle.continue")
+        if self.kiosk.settled().has("nav.end"):
+            self.kiosk.end_visit()
+        if self.kiosk.settled().screen == "attract":
+            self.kiosk.display.hand.tap(384, 20)
+        press_sos(self.test)
+        self.presses += 1
+        if self.test.printer is not None:  # The desk gets a slip for each press.
+            wait_until(lambda: len(self.test.list_slips()) == self.slips + self.presses, "a slip")
+
+    def list_open(self):
+        return [row["id"] for row in self.hub.rows(
+            "SELECT id FROM alarm WHERE closed_at = 0 ORDER BY raised_at")]
+
+    @contextlib.contextmanager
+    def expect_joining(self):
+        heard = len(self.list_messages())
+        yield
+        self.kiosk.wait_handed_over()
+        wait_until(lambda: any("又有人求助" in one for one in self.list_messages()[heard:]),
+                   "the calls to start again")
+        self.test.assertEqual(self.list_open(), [self.row["id"]])
+        self.test.assertIn("又有人求助", self.test.get("li", "/counter").body.decode())
+
+    @contextlib.contextmanager
+    def keep_from_kiosk(self):
+        """The kiosk misses what happens at the hub meanwhile, and is offline afterwards."""
+        self.kiosk.wait_handed_over()
+        self.kiosk.stop()
+        yield
+        self.hub.stop()
+        self.kiosk.start()
+
+    def press_offline(self):
+        self.kiosk.wait(lambda tree: tree.link["state"] == "offline", "no network")
+        self.test.stage.clocks.pass_s(1)
+        self.press_as_next_visitor()
+        self.test.assertRegex(self.kiosk.settled().text(), "没有网络|网络断了")
+        self.hub.start()
+
+    def press_again(self, _):
+        self.test.stage.clocks.pass_s(11 * 60)
+        with self.expect_joining():
+            self.press_as_next_visitor()
+
+    def press_again_offline(self, _):
+        with self.expect_joining():
+            self.hub.stop()
+            self.press_offline()
+
+    def press_again_and_cancel(self, _):
+        with self.expect_joining():
+            self.press_as_next_visitor()
+        self.cancel("")
+        self.test.assertIn("您这一次求助取消了", self.kiosk.settled().text())
+        self.kiosk.wait_handed_over()
+        self.kiosk.end_visit()
+        self.kiosk.tap("nav.sos")
+
+    def press_after_unheard_drop(self, _):
+        """The kiosk does not know that the hub has given up on the taker."""
+        with self.keep_from_kiosk():
+            self.wait("")
+            wait_until(lambda: self.hub.rows("SELECT 1 FROM alarm WHERE id = ? AND taken_at = 0",
+                                             self.row["id"]), "the taking to be dropped")
+        with self.expect_joining():
+            self.press_offline()
+
+    def press_after_unheard_taking(self, member):
+        with self.keep_from_kiosk():
+            self.take(member)
+        self.press_offline()
+        self.close_both()
+
+    def press_for_another_alarm(self, _):
+        self.press_as_next_visitor()
+        self.close_both()
+
+    def close_both(self):
+        """The second alarm rings on when the first has ended."""
+        self.kiosk.wait_handed_over()
+        first, second = self.list_open()
+        self.test.assertEqual(first, self.row["id"])
+        self.close("wang")
+        self.kiosk.wait(lambda tree: re.search(UNANSWERED, tree.text()), "the second alarm")
+        self.test.assertEqual(self.list_open(), [second])
+        self.press("wang", self.path.replace(first, second) + "/settled", "alarm.end")
 
     def wait(self, _):
         """Until the hub's next timer for this alarm."""
@@ -231,7 +332,7 @@ class Story:
             rings = state.phase == "waiting" and not self.source.is_cry
             assert ("有险情" in text) == rings, text
             return
-        words = {"waiting": "还没有人回话|还不知道有没有人看到|正在发通知", "linked": f"{name}马上来",
+        words = {"waiting": UNANSWERED, "linked": f"{name}马上来",
                  "going": f"{name}马上来", "overdue": "还没等到人", "there": f"{name}已到场",
                  "closed": "已经结束"}[state.phase]
         if state.has_waited and state.phase in ("there", "closed"):
@@ -401,6 +502,7 @@ class AlarmMovesTest(StageTest):
             slips += ["call", "sos"] if source.raise_alarm is call_then_press_sos else ["sos"]
             wait_until(lambda: self.list_slips() == slips, "the desk's slip")
             self.assertGreaterEqual(len(self.printer.slips), len(slips))
+            story.slips = len(slips)
         for _, name, member, after in order:
             self.stage.clocks.pass_s(1)  # The hub keeps whole seconds.
             told.append(" ".join((member, name)))
@@ -409,7 +511,8 @@ class AlarmMovesTest(StageTest):
                 story.press_late()
             self.assertEqual(story.check(after), [], told)
         if source.is_sos and self.printer is not None:
-            self.assertEqual(self.list_slips(), slips, "one emergency has one slip")
+            self.assertEqual(self.list_slips(), slips + ["sos"] * story.presses,
+                             "a press has one slip")
         if story.row["ticket"]:
             self.hub.ctl("request", story.row["ticket"], "refuse", "--by", "head", "--note", "好了")
         if self.kiosk.settled().has("nav.end"):
@@ -440,6 +543,17 @@ class AlarmMovesTest(StageTest):
         own.hub.wait_report("call")
         page = own.client.get("/counter?station=" + other_id)
         self.assertIn("桥头驿站 1 号机有人叫", page.body.decode())
+
+    def test_a_changed_duty_phone_is_shown_at_once(self):
+        own = stations.start(self.stage, stations.CENTRE)
+        self.kiosk = own.start_kiosk()
+        press_sos(self)
+        file = pathlib.Path(own.export(), own.id, "station.yaml")
+        file.write_text(re.sub(r"(?m)^(  (night_)?phone:).*", r"\1 0751-7654321",
+                               file.read_text("utf-8")), "utf-8")
+        own.hub.ctl("load", str(file.parents[1]))
+        tree = self.kiosk.wait(lambda tree: "0751-7654321" in tree.text(), "the new duty phone")
+        self.assertTrue(tree.has("sos.off"), "her visit goes on")
 
     def test_without_one(self):
         self.begin(None)

@@ -76,6 +76,9 @@ class Night(StageTest):
         member = plain_client.Client(self.own.hub.port)
         member.sign_in(self.own.hub.ctl("staff", "add", "--id", role, "--name", "孙", "--role",
                                         role, *options))
+        listed = text(member.get("/counter/ledger/alarm"))
+        self.assertRegex(listed, "(?s)<main.*" + RED_LINE + ".*?紧急留言.*?还没人接")
+        self.assertNotIn(WORDS, listed)
         page = text(expect(answer(member), "身边可能有人"))
         self.assertLess(page.index(WORDS), page.index("tel:" + number))
         self.assertNotIn("tel:" + number, text(member.get("/counter")))

@@ -212,6 +212,18 @@ class Details(OwnTest):
         self.manager.publish(submit(self.client, review, 'data-part="details.station.'))
         self.assertEqual(self.find("station", "北区")["night_phone"], "13812345620")
 
+    def test_the_police_number_for_texts_is_one_setting(self):
+        self.begin(stations.CENTRE)
+        plan = self.open("content/emergency/edit/" + self.find("emergency", "alarms")["id"])
+        self.replace_all(self.send(plan, "publish", police_text="12110751"))
+        self.assertNotRegex(str(self.read_objects()), "12110(?!751)")
+        kiosk = self.own.start_kiosk()
+        self.assertIn("12110751，写清地址", kiosk.tap("nav.sos").text())
+        for step in "nav.home", "nav.lang", "home.search":
+            kiosk.tap(step)
+        kiosk.type("my husband hits me")
+        kiosk.wait(lambda tree: "12110751" in tree.text(), "the crisis panel")
+
     def test_a_closure_has_its_number_and_what_stays_open(self):
         self.begin(stations.CENTRE)
         expect(self.close("1月13日", ring="138"), "这个号码不全")

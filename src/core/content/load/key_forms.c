@@ -82,8 +82,8 @@ static const struct key_form forms[] = {
     {"care", .front = "kinds | duty_calls | notes | needs | abilities | agreement | erase_days",
      .defaults = "kinds=+ needs=+ abilities=+ erase_days=90", .explains = true},
     {"hardship", .front = "name line | found_by | in_public", .explains = true},
-    {"emergency", .front = "alarms | responses | stock | neighbours", .defaults = "alarms=+",
-     .explains = true},
+    {"emergency", .front = "alarms | responses | stock | neighbours | police_text",
+     .defaults = "alarms=+", .explains = true},
     {"escalation",
      .front = "head_minutes neighbours_minutes | repeat_minutes urgent_minutes | bundle_minutes | "
               "quiet | open | mute | texts",

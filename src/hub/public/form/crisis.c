@@ -3,6 +3,7 @@
 #include "core/content/catalogue/presence.h"
 #include "core/i18n/msg/alarms.h"
 #include "core/i18n/msg/search.h"
+#include "features/emergency/content.h"
 #include "features/escalation/reach.h"
 #include "hub/public/frame/page.h"
 #include "service/intent/draft.h"
@@ -31,10 +32,10 @@ static void put_note(struct public_visit *visit, enum msg note)
 {
     struct html *html = &visit->html;
     if (note == MSG_CRISIS_BY_TEXT) {
-        html_write(html,
-                   "<p>%s <a href=\"sms:" CRISIS_POLICE_BY_TEXT "\"><b>" CRISIS_POLICE_BY_TEXT
-                   "</b></a></p>",
-                   html_say(html, note));
+        const char *number =
+            emergency_find_police_text(store_catalogue(html->store), visit->station->id);
+        html_write(html, "<p>%s <a href=\"sms:%s\"><b>%s</b></a></p>", html_say(html, note), number,
+                   number);
     } else if (note != MSG_CRISIS_ALSO_DUTY) {
         html_write(html, "<p>%s</p>",
                    html_say(html, note == MSG_CRISIS_HERE ? MSG_CRISIS_SAY_WHERE : note));

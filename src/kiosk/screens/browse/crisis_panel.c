@@ -4,6 +4,7 @@
 #include "core/i18n/msg/alarms.h"
 #include "core/i18n/msg/kiosk.h"
 #include "core/i18n/msg/search.h"
+#include "features/emergency/content.h"
 #include "kiosk/layout/written.h"
 
 /* Type sizes and spaces in pixels of a panel 1080 wide. Large type begins with the first row, or
@@ -111,7 +112,9 @@ static const char *complete_note(const struct canvas *canvas, enum msg note, con
                    ? TF(canvas, MSG_CRISIS_ADDRESS, area, address)
                    : arena_printf(canvas->arena, "%s%s", area, address);
     }
-    return note == MSG_CRISIS_BY_TEXT ? CRISIS_POLICE_BY_TEXT : NULL;
+    return note == MSG_CRISIS_BY_TEXT
+               ? emergency_find_police_text(app->setup.catalogue, app->setup.station)
+               : NULL;
 }
 
 /* The end of the sentence is bold if the whole fits on one line. */

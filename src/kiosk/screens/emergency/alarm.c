@@ -103,7 +103,7 @@ static struct sos_panel evacuation_panel(const struct canvas *canvas)
         .message = {.tone = TONE_RED,
                     .title = T(canvas, MSG_DANGER_LEAVE),
                     .line = evacuation_words(canvas->app, canvas->lang, canvas->arena)},
-        .note = T(canvas, MSG_SOS_DEAF)};
+        .note = sos_say_by_text(canvas)};
 }
 
 static void body_response(const struct canvas *canvas, struct column *column)
@@ -147,7 +147,8 @@ static void view_response(const struct app *app, struct canvas *canvas)
     chrome_column(canvas, rest, "list.response", title_of(canvas), body_response);
 }
 
-const struct screen screen_response = {.name = "response", .view = view_response};
+const struct screen screen_response = {
+    .name = "response", .takes_content = true, .view = view_response};
 
 static struct box natural(struct box box)
 {
@@ -236,7 +237,7 @@ void alert_put(const struct canvas *canvas, struct box box)
         struct sos_panel panel = evacuation_panel(canvas);
         sos_panel_put(canvas, box, &panel);
     } else if (alert_is_waited_for(app)) {
-        const char *note = T(canvas, MSG_SOS_DEAF);
+        const char *note = sos_say_by_text(canvas);
         if (app->model.alert.ringing != NULL) {
             note = arena_printf(canvas->arena, "%s\n%s",
                                 ringing_words(app, canvas->lang, canvas->arena),

@@ -12,6 +12,7 @@
 #include "core/i18n/msg/requests.h"
 #include "core/i18n/msg/search.h"
 #include "features/emergency/alarm_trust.h"
+#include "features/emergency/press.h"
 #include "kiosk/app/speak.h"
 #include "kiosk/layout/chrome.h"
 #include "kiosk/screens/emergency/sos_panel.h"
@@ -34,6 +35,13 @@ struct button sos_quiet_button(const struct canvas *canvas)
     struct button button = sos_button(canvas);
     button.kind = BUTTON_ALARM_QUIET;
     return button;
+}
+
+const char *sos_say_by_text(const struct canvas *canvas)
+{
+    const struct app *app = canvas->app;
+    return TF(canvas, MSG_SOS_DEAF,
+              emergency_find_police_text(app->setup.catalogue, app->setup.station));
 }
 
 /* ---- what is known ---- */
@@ -110,7 +118,7 @@ static struct banner tell_state(const struct canvas *canvas)
                                                                    : MSG_FOLLOW_NOBODY_CAME_HINT)};
     }
     /* The reader may be the person who still waits, or a new visitor for whom nobody is coming. */
-    if (is_taken(app, alert->own) && !str_equal(alert->own->id, app->visit.sos.id)) {
+    if (is_taken(app, alert->own) && !alert->is_of_visitor) {
         return (struct banner){
             .tone = TONE_BLUE,
             .title =
@@ -154,8 +162,7 @@ struct banner sos_message(const struct canvas *canvas)
 
 static bool is_mine(const struct app *app)
 {
-    const struct alarm *own = app->model.alert.own;
-    return own != NULL && own->closed_at == 0 && str_equal(own->id, app->visit.sos.id);
+    return app->model.alert.is_of_visitor && app->model.alert.own->closed_at == 0;
 }
 
 static bool is_possible(const struct app *app)
@@ -163,14 +170,10 @@ static bool is_possible(const struct app *app)
     return app->setup.store != NULL && !app->link.is_refused;
 }
 
-/* Nobody rings twice for one emergency. Once an earlier visitor's alarm is taken or overdue, the
- * next visitor may have another emergency. */
+/* Every visitor may press once. Her press joins an earlier alarm if that is still untaken. */
 static bool can_raise(const struct app *app)
 {
-    const struct alarm *own = app->model.alert.own;
-    bool is_ringing =
-        own != NULL && own->closed_at == 0 && own->taken_at == 0 && app->setup.now < own->due_at;
-    return app->setup.store != NULL && !is_mine(app) && !is_ringing;
+    return app->setup.store != NULL && !is_mine(app);
 }
 
 static bool is_asking(const struct app *app)
@@ -218,10 +221,17 @@ static struct banner find_message(const struct canvas *canvas)
         return (struct banner){
             .tone = TONE_RED, .title = T(canvas, MSG_SOS_FIRST), .line = T(canvas, MSG_SOS_THEN)};
     }
+    const struct alarm *own = app->model.alert.own;
+    if (app->model.alert.has_withdrawn && own->taken_at == 0 && own->closed_at == 0) {
+        return (struct banner){
+            .tone = TONE_BLUE,
+            .title = T(canvas, MSG_SOS_WITHDRAWN),
+            .line = TF(canvas, MSG_SOS_WITHDRAWN_HINT, text_clock(canvas->arena, own->raised_at))};
+    }
     return sos_message(canvas);
 }
 
-/* Only the visitor who raised the alarm can cancel it, and that takes two taps in different places.
+/* A visitor can cancel only her own press, and that takes two taps in different places.
  * Neither is where the alarm was raised, because a frightened finger goes on tapping there. */
 static int find_cancel_buttons(const struct canvas *canvas, struct button out[2])
 {
@@ -255,7 +265,7 @@ static void view(const struct app *app, struct canvas *canvas)
     chrome_bottom(canvas, &rest, &call, can_raise(app) ? 1 : 0);
     sos_panel_put(canvas, box_inset(rest, app->style.margin_px, app->style.gap_px),
                   &(struct sos_panel){.message = find_message(canvas),
-                                      .note = T(canvas, MSG_SOS_DEAF),
+                                      .note = sos_say_by_text(canvas),
                                       .buttons = cancel,
                                       .buttons_len = find_cancel_buttons(canvas, cancel)});
 }
@@ -274,7 +284,8 @@ static void submit(struct app *app, enum op_kind kind, struct effects *effects)
         snprintf(intent->whole.body, sizeof intent->whole.body, "{\"op\":\"%s\"}",
                  app->visit.sos.id);
     } else {
-        (void)str_copy(intent->whole.body, sizeof intent->whole.body, "{}");
+        (void)str_copy(intent->whole.body, sizeof intent->whole.body,
+                       press_make_body(app->setup.store));
     }
     app_submit(app, intent, effects);
 }
@@ -325,8 +336,13 @@ static bool stands_for(const struct app *app, const char *page)
     return emergency != NULL && page[0] != '\0' && str_equal(emergency->page, page);
 }
 
-const struct screen screen_sos = {
-    .name = "sos", .stands_for = stands_for, .view = view, .act = act, .follow = follow};
+/* It takes new content at once, because the duty phone may have changed. */
+const struct screen screen_sos = {.name = "sos",
+                                  .takes_content = true,
+                                  .stands_for = stands_for,
+                                  .view = view,
+                                  .act = act,
+                                  .follow = follow};
 
 /* ---- after each event ---- */
 

@@ -8,6 +8,8 @@
 struct button sos_button(const struct canvas *canvas);
 /* The same where the visitor has said nothing that suggests an emergency. */
 struct button sos_quiet_button(const struct canvas *canvas);
+/* Returns the sentence that tells a visitor who cannot hear how to text the police. */
+const char *sos_say_by_text(const struct canvas *canvas);
 /* Opens the screen from another one and presses its button, if it has one. */
 void sos_raise(struct app *app, struct effects *effects);
 /* Returns the status message for the alarm model.alert.own, which must not be NULL. */

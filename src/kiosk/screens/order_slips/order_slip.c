@@ -18,6 +18,7 @@
 #include "core/i18n/msg/tickets.h"
 #include "core/staff/complaint.h"
 #include "core/store/records/query.h"
+#include "features/emergency/press.h"
 #include "features/riders/content.h"
 #include "features/tickets/description.h"
 #include "kiosk/app/staff.h"
@@ -335,10 +336,12 @@ bool order_slip_finish(struct app *app, const struct intent_answer *answer, stru
         put_call(&canvas, kiosk, app->setup.now, out);
     } else if (order->event == OP_SOS) {
         struct alarm alarm;
-        if (!alarm_find(app->setup.store, order->ref, &alarm)) {
+        struct alarm_press press;
+        if (!press_find_alarm(app->setup.store, order->ref, &alarm)) {
             return false;
         }
-        put_call(&canvas, kiosk, alarm.raised_at, out);
+        bool is_joined = press_find_joined(app->setup.store, order->ref, &press);
+        put_call(&canvas, kiosk, is_joined ? press.pressed_at : alarm.raised_at, out);
     } else {
         read_ticket(app, order->ref, &ticket);
         /* A booking's word for it is the same. */
