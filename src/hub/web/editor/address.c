@@ -134,9 +134,14 @@ enum counter_next editor_show(struct turn *turn)
     if (!find(turn, &place)) {
         return COUNTER_ANSWERS;
     }
-    return place.page == EDITOR_LIST     ? editor_show_list(&place)
-           : place.page == EDITOR_RETIRE ? editor_show_retire(&place)
-                                         : editor_show_form(&place);
+    switch (place.page) {
+    case EDITOR_LIST:
+        return editor_show_list(&place);
+    case EDITOR_RETIRE:
+        return editor_show_retire(&place);
+    default:
+        return editor_show_form(&place);
+    }
 }
 
 enum counter_next editor_take(struct turn *turn)
@@ -145,9 +150,14 @@ enum counter_next editor_take(struct turn *turn)
     if (!find(turn, &place)) {
         return COUNTER_ANSWERS;
     }
-    return place.page == EDITOR_LIST     ? turn_go(turn, place_link(&place, EDITOR_LIST, ""))
-           : place.page == EDITOR_RETIRE ? editor_take_retire(&place)
-                                         : editor_take_form(&place);
+    switch (place.page) {
+    case EDITOR_LIST:
+        return turn_go(turn, place_link(&place, EDITOR_LIST, ""));
+    case EDITOR_RETIRE:
+        return editor_take_retire(&place);
+    default:
+        return editor_take_form(&place);
+    }
 }
 
 enum counter_next editor_follow(struct turn *turn)

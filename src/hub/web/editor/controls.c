@@ -90,12 +90,13 @@ struct attributes sheet_take_focus(struct sheet *sheet, const char *path)
 
 static struct attributes describe(const struct box *box)
 {
-    struct attributes about =
-        box->is_wrong
-            ? html_attributes(box->html, " aria-invalid=\"true\" aria-describedby=\"error-%s\"",
-                              box->path)
-        : box->hint != NULL ? html_attributes(box->html, " aria-describedby=\"hint-%s\"", box->path)
-                            : ATTRIBUTES("");
+    struct attributes about = ATTRIBUTES("");
+    if (box->is_wrong) {
+        about = html_attributes(box->html, " aria-invalid=\"true\" aria-describedby=\"error-%s\"",
+                                box->path);
+    } else if (box->hint != NULL) {
+        about = html_attributes(box->html, " aria-describedby=\"hint-%s\"", box->path);
+    }
     return html_attributes(box->html, "%a%a", about, sheet_take_focus(box->sheet, box->path));
 }
 
@@ -138,10 +139,13 @@ static const char *say_empty(const struct box *box)
     enum lang lang = box->html->lang;
     const char *usual = key_words(lang, "editor_usual", box->level.shape->word, box->rule->key);
     bool has_default = box->rule->type == VALUE_WORD && box->rule->presence == OPTIONAL;
-    return usual != NULL && !box->is_required ? usual
-                                              : text_get(lang, box->is_required ? MSG_EDITOR_CHOOSE
-                                                               : has_default ? MSG_EDITOR_AS_USUAL
-                                                                             : MSG_EDITOR_NONE);
+    if (box->is_required) {
+        return text_get(lang, MSG_EDITOR_CHOOSE);
+    }
+    if (usual != NULL) {
+        return usual;
+    }
+    return text_get(lang, has_default ? MSG_EDITOR_AS_USUAL : MSG_EDITOR_NONE);
 }
 
 static void put_options(const struct box *box, struct choices choices, const char *value)
@@ -368,6 +372,17 @@ static void choose_hint(struct box *box, const struct content_key *key, bool is_
     }
 }
 
+static const char *choose_text_note(const struct box *box, bool is_front)
+{
+    if (box->is_required && box->sheet->kind == CONTENT_NOTICE) {
+        return NULL; /* The end of a notice's long title goes into its body. */
+    }
+    if (box->is_required || !is_front) {
+        return say_most(box->sheet, box->rule, LANG_ZH);
+    }
+    return text_get(box->sheet->lang, MSG_EDITOR_OPTIONAL);
+}
+
 void sheet_put_control(struct sheet *sheet, struct html *html, struct level level,
                        const struct rule *rule, bool is_front)
 {
@@ -405,10 +420,7 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
         box.label = sheet_mark_chinese(sheet, box.label);
     }
     if (control == CONTROL_TEXT) {
-        /* The end of a notice's long title goes into its body. */
-        box.note = box.is_required && sheet->kind == CONTENT_NOTICE ? NULL
-                   : box.is_required || !is_front                   ? say_most(sheet, rule, LANG_ZH)
-                                                  : text_get(sheet->lang, MSG_EDITOR_OPTIONAL);
+        box.note = choose_text_note(&box, is_front);
     }
     for (size_t i = 0; i < sheet->problems_len; i++) {
         box.is_wrong = box.is_wrong || concerns(&sheet->problems[i], box.path, true);
@@ -421,10 +433,10 @@ void sheet_put_control(struct sheet *sheet, struct html *html, struct level leve
                control == CONTROL_CHOICES ||
                (sheet->kind == CONTENT_TEXT && rule->type == VALUE_ID)) {
         put_choice(&box);
+    } else if (usual != NULL) {
+        put_typed(&box, html_attribute(html, "placeholder", usual));
     } else {
-        put_typed(&box, usual != NULL ? html_attribute(html, "placeholder", usual)
-                                      : html_attribute(html, "type",
-                                                       rule->type == VALUE_PHONE ? "tel" : NULL));
+        put_typed(&box, html_attribute(html, "type", rule->type == VALUE_PHONE ? "tel" : NULL));
     }
     sheet_put_problems(sheet, html, box.path, true);
     if (box.hint != NULL && !box.is_wrong) {
@@ -438,6 +450,18 @@ bool sheet_has_english_beside(const struct sheet *sheet, struct level level,
     return key_list_has(key_form_of(level.shape).front, values_path(sheet->arena, rule->key, "en"));
 }
 
+static const char *choose_english_note(struct sheet *sheet, struct level level,
+                                       const struct rule *rule)
+{
+    if (rule->type == VALUE_LIST) {
+        return text_get(sheet->lang, MSG_EDITOR_ENGLISH_LINES);
+    }
+    if (sheet_has_english_beside(sheet, level, rule)) {
+        return text_get(sheet->lang, MSG_EDITOR_OPTIONAL);
+    }
+    return say_most(sheet, rule, LANG_EN);
+}
+
 void sheet_put_english(struct sheet *sheet, struct html *html, struct level level,
                        const struct rule *rule)
 {
@@ -446,11 +470,7 @@ void sheet_put_english(struct sheet *sheet, struct html *html, struct level leve
     put_typed(&(struct box){sheet, html, level, rule, values_path(sheet->arena, path, "en"),
                             .label = text_fmt(sheet->arena, sheet->lang, MSG_EDITOR_IN_ENGLISH,
                                               sheet_label(sheet, level, rule)),
-                            .note = rule->type == VALUE_LIST
-                                        ? text_get(sheet->lang, MSG_EDITOR_ENGLISH_LINES)
-                                    : sheet_has_english_beside(sheet, level, rule)
-                                        ? text_get(sheet->lang, MSG_EDITOR_OPTIONAL)
-                                        : say_most(sheet, rule, LANG_EN)},
+                            .note = choose_english_note(sheet, level, rule)},
               html_attributes(
                   html, " lang=\"en\"%a",
                   html_attribute(html, "placeholder",

@@ -164,9 +164,10 @@ static const char *move_entry(struct sheet *sheet, const char *verb, const char 
 {
     if (str_equal(verb, "remove")) {
         values_remove(sheet->values, list, place, sheet->arena);
-        return place + 1 < n ? values_entry(sheet->arena, list, place)
-               : place > 0   ? values_entry(sheet->arena, list, place - 1)
-                             : list;
+        if (place + 1 < n) {
+            return values_entry(sheet->arena, list, place);
+        }
+        return place > 0 ? values_entry(sheet->arena, list, place - 1) : list;
     }
     if (str_equal(verb, "up") && place > 0) {
         values_swap(sheet->values, list, --place, sheet->arena);

@@ -198,13 +198,14 @@ static void put_key(struct sheet *sheet, struct html *html, struct level level,
         return;
     }
     bool is_wide = rule->type == VALUE_BODY && !sheet_has_english_beside(sheet, level, rule);
-    begin_cell(sheet, html, level, rule,
-               is_compound || is_wide || control == CONTROL_TEXTS || control == CONTROL_PICTURE ||
-                       (control == CONTROL_TICKS && !in_front)
-                   ? "key-cell whole-row"
-               : control == CONTROL_FLAG ? "key-cell flag"
-                                         : "key-cell",
-               false);
+    const char *classes = "key-cell";
+    if (is_compound || is_wide || control == CONTROL_TEXTS || control == CONTROL_PICTURE ||
+        (control == CONTROL_TICKS && !in_front)) {
+        classes = "key-cell whole-row";
+    } else if (control == CONTROL_FLAG) {
+        classes = "key-cell flag";
+    }
+    begin_cell(sheet, html, level, rule, classes, false);
     if (is_compound) {
         put_compound(sheet, html, level, rule, in_front);
     } else if (!sheet_put_event_control(sheet, html, level, rule)) {

@@ -11,19 +11,35 @@
 #include "hub/web/frame.h"
 #include "hub/web/pictures/pictures.h"
 
+static enum msg choose_state(const struct html *html, const struct object_entry *entry,
+                             day_number from, bool is_over)
+{
+    if (entry->state == OBJECT_NEW) {
+        return MSG_EDITOR_IS_NEW;
+    }
+    if (entry->state == OBJECT_CHANGED) {
+        return MSG_EDITOR_IS_CHANGED;
+    }
+    if (day_of_instant(html->now) < from) {
+        return MSG_STATION_LOOK_WAITS;
+    }
+    if (is_over) {
+        return MSG_STATION_LOOK_OVER;
+    }
+    return MSG_STATION_LOOK_SHOWN;
+}
+
 static struct markup make_state(struct html *html, const struct object_entry *entry,
                                 day_number from, bool is_over)
 {
-    enum msg state = entry->state == OBJECT_NEW         ? MSG_EDITOR_IS_NEW
-                     : entry->state == OBJECT_CHANGED   ? MSG_EDITOR_IS_CHANGED
-                     : day_of_instant(html->now) < from ? MSG_STATION_LOOK_WAITS
-                     : is_over                          ? MSG_STATION_LOOK_OVER
-                                                        : MSG_STATION_LOOK_SHOWN;
-    return html_format(html, "<span class=\"%s\">%s</span>",
-                       entry->state != OBJECT_PUBLISHED  ? "tag yellow"
-                       : state == MSG_STATION_LOOK_SHOWN ? "tag green"
-                                                         : "tag",
-                       html_say(html, state));
+    enum msg state = choose_state(html, entry, from, is_over);
+    const char *classes = "tag";
+    if (entry->state != OBJECT_PUBLISHED) {
+        classes = "tag yellow";
+    } else if (state == MSG_STATION_LOOK_SHOWN) {
+        classes = "tag green";
+    }
+    return html_format(html, "<span class=\"%s\">%s</span>", classes, html_say(html, state));
 }
 
 static void put_take_down(const struct editor_place *place, struct html *html, const char *id,
@@ -91,9 +107,13 @@ void editor_put_notices(const struct editor_place *place, struct html *html)
         bool is_over =
             all[i].state == OBJECT_PUBLISHED &&
             ended_is_object(store_catalogue(html->store), CONTENT_NOTICE, all[i].id, html->now);
-        groups[i] = is_over                                           ? OVER
-                    : lists_posters || counts[IN_VIEW] < IN_VIEW_MOST ? IN_VIEW
-                                                                      : OLDER;
+        if (is_over) {
+            groups[i] = OVER;
+        } else if (lists_posters || counts[IN_VIEW] < IN_VIEW_MOST) {
+            groups[i] = IN_VIEW;
+        } else {
+            groups[i] = OLDER;
+        }
         counts[groups[i]]++;
     }
     if (counts[IN_VIEW] + counts[OVER] == 0) {

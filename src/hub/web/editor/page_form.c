@@ -61,13 +61,15 @@ static struct markup make_post_button(const struct editor_place *place, const st
         station_name_on_button(catalogue, sheet->station, label, html->lang, html->arena);
     const char *all = station_name_on_button(catalogue, "", label, html->lang, html->arena);
     bool is_ticked = values_get(sheet->values, SHARED)[0] != '\0';
-    post.label = sheet->is_new ? "" : place->entry.is_shared ? all : here;
     if (sheet->is_new) {
+        post.label = "";
         post.after =
             html_format(html,
                         "<span data-on=\"" VALUES_PREFIX SHARED "\" data-words=\"-\"%a>%s</span>"
                         "<span data-on=\"" VALUES_PREFIX SHARED "\" data-words=\"1\"%a>%s</span>",
                         html_flag(is_ticked, "hidden"), here, html_flag(!is_ticked, "hidden"), all);
+    } else {
+        post.label = place->entry.is_shared ? all : here;
     }
     return markup_button(html, post);
 }
@@ -141,10 +143,12 @@ static void put_scope(const struct editor_place *place, const struct sheet *shee
     const json_t *content = objects_content(sheet->studio);
     const json_t *name = json_object_get(copy_object(content, "station", sheet->station), "name");
     bool is_shared = values_get(sheet->values, SHARED)[0] != '\0';
-    enum msg line =
-        shared_find_own(content, sheet->station, place->id) != NULL ? MSG_SHARED_OWN_STAYS
-        : shared_is_declined(content, sheet->station, place->id)    ? MSG_SHARED_DECLINED_LINE
-                                                                    : MSG_SHARED_HERE_LINE;
+    enum msg line = MSG_SHARED_HERE_LINE;
+    if (shared_find_own(content, sheet->station, place->id) != NULL) {
+        line = MSG_SHARED_OWN_STAYS;
+    } else if (shared_is_declined(content, sheet->station, place->id)) {
+        line = MSG_SHARED_DECLINED_LINE;
+    }
     html_write(html, "<div class=\"body stack close\">");
     if (objects_may_edit_everywhere(sheet->studio)) {
         html_write(html, "<fieldset><legend>%s</legend><div class=\"choices\">",
@@ -271,27 +275,50 @@ static bool lists_notices(const struct editor_place *place)
     return place->kind == CONTENT_NOTICE && place->page == EDITOR_NEW;
 }
 
+static const char *find_way_back(const struct editor_place *place, const struct sheet *sheet,
+                                 struct html *html)
+{
+    bool is_errand = sheet->shape->form != NULL;
+    if (is_errand) {
+        return arena_printf(html->arena, "/errands?station=%s", sheet->station);
+    }
+    if (place->kind == CONTENT_LOOK || lists_notices(place)) {
+        return NULL;
+    }
+    return place_link(place, EDITOR_LIST, "");
+}
+
+static const char *say_heading(const struct editor_place *place, const struct sheet *sheet,
+                               struct html *html)
+{
+    bool is_errand = sheet->shape->form != NULL;
+    if (place->kind == CONTENT_LOOK) {
+        return place_kind_title(place);
+    }
+    if (place->page == EDITOR_COPY && place->is_found) {
+        return text_fmt(html->arena, html->lang, MSG_EDITOR_COPY_OF, place->entry.name);
+    }
+    if (sheet->is_new && is_errand) {
+        return html_say(html, MSG_ERRAND_PAGE_ADD);
+    }
+    if (sheet->is_new) {
+        return place_say_new(place, html->lang);
+    }
+    return place->entry.name;
+}
+
 static void begin_head(const struct editor_place *place, const struct sheet *sheet,
                        struct html *html)
 {
-    bool is_look = place->kind == CONTENT_LOOK;
     bool is_errand = sheet->shape->form != NULL;
     if (place->ready_made != NULL) {
         place_begin_head(place, html, place_start(place), html_say(html, MSG_EDITOR_TITLE),
                          place->ready_made->title);
         return;
     }
-    place_begin_head(place, html,
-                     is_errand ? arena_printf(html->arena, "/errands?station=%s", sheet->station)
-                     : is_look || lists_notices(place) ? NULL
-                                                       : place_link(place, EDITOR_LIST, ""),
+    place_begin_head(place, html, find_way_back(place, sheet, html),
                      is_errand ? html_say(html, MSG_ERRANDS_TITLE) : place_kind_title(place),
-                     is_look ? place_kind_title(place)
-                     : place->page == EDITOR_COPY && place->is_found
-                         ? text_fmt(html->arena, html->lang, MSG_EDITOR_COPY_OF, place->entry.name)
-                     : sheet->is_new && is_errand ? html_say(html, MSG_ERRAND_PAGE_ADD)
-                     : sheet->is_new              ? place_say_new(place, html->lang)
-                                                  : place->entry.name);
+                     say_heading(place, sheet, html));
 }
 
 static void put_head(const struct editor_place *place, const struct sheet *sheet, struct html *html)
@@ -399,11 +426,13 @@ enum counter_next editor_show_form(const struct editor_place *place)
     if (checked == NULL) {
         ready_made_check(place, sheet, false);
     }
-    sheet->focus =
-        sheet->problems_len > 0 ? sheet->problems[0].path
-        : sheet->is_new && !is_typed && place->kind != CONTENT_LOOK && !lists_notices(place)
-            ? ""
-            : turn_query(turn, "focus");
+    if (sheet->problems_len > 0) {
+        sheet->focus = sheet->problems[0].path;
+    } else if (sheet->is_new && !is_typed && place->kind != CONTENT_LOOK && !lists_notices(place)) {
+        sheet->focus = "";
+    } else {
+        sheet->focus = turn_query(turn, "focus");
+    }
     enum counter_next next = put_page(place, sheet, &draft, &subject);
     json_decref(content);
     object_form_close(sheet);

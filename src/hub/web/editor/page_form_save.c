@@ -55,22 +55,36 @@ static struct object_sentences list_known(const struct editor_place *place,
     return (struct object_sentences){known, n};
 }
 
+static enum saving put_content(const struct editor_place *place, struct sheet *sheet,
+                               json_t *content)
+{
+    struct studio *studio = place->sitting->studio;
+    if (sheet->problems_len > 0 || content == NULL) {
+        return SAVING_REFUSED;
+    }
+    if (has_new_warning(place, sheet)) {
+        return SAVING_WARNED;
+    }
+    if (json_equal(content, objects_content(studio))) {
+        return SAVING_UNCHANGED;
+    }
+    if (objects_put_checked(studio, content, sheet->lang)) {
+        return SAVING_DONE;
+    }
+    return SAVING_REFUSED;
+}
+
 /* Validates the form and, unless it has errors or warnings not yet shown, saves the edited object
  * into the staff member's unpublished content. Sets *id to the object's id. */
 static enum saving put_object(const struct editor_place *place, struct sheet *sheet,
                               const char **id)
 {
-    struct studio *studio = place->sitting->studio;
     json_t *content = NULL;
     *id = arena_strdup(sheet->arena, object_form_try(place, sheet, &content).id);
     if (content != NULL && sheet->kind == CONTENT_NOTICE) {
         sheet_keep_outage_english(sheet, content, place->id);
     }
-    enum saving saving = sheet->problems_len > 0 || content == NULL          ? SAVING_REFUSED
-                         : has_new_warning(place, sheet)                     ? SAVING_WARNED
-                         : json_equal(content, objects_content(studio))      ? SAVING_UNCHANGED
-                         : objects_put_checked(studio, content, sheet->lang) ? SAVING_DONE
-                                                                             : SAVING_REFUSED;
+    enum saving saving = put_content(place, sheet, content);
     json_decref(content);
     return saving;
 }
@@ -151,7 +165,11 @@ enum counter_next editor_take_form(const struct editor_place *place)
     turn->job->uses_kept = true;
     (void)str_copy(turn->job->onward, sizeof turn->job->onward,
                    counter_add_query(turn->arena, draft.link, UNSTORED "=1"));
-    return wants_form          ? service_form_go_on(place, id)
-           : is_to_post(place) ? place_publish(place, known)
-                               : place_go_on(place, is_to_review);
+    if (wants_form) {
+        return service_form_go_on(place, id);
+    }
+    if (is_to_post(place)) {
+        return place_publish(place, known);
+    }
+    return place_go_on(place, is_to_review);
 }

@@ -51,7 +51,10 @@ static const char *const kind_icons[CONTENT_KIND_COUNT] = {
 const char *editor_find_icon(enum content_kind kind, const json_t *object)
 {
     const char *own = json_word(object, "icon");
-    return own[0] != '\0' ? own : kind_icons[kind] != NULL ? kind_icons[kind] : "list";
+    if (own[0] != '\0') {
+        return own;
+    }
+    return kind_icons[kind] != NULL ? kind_icons[kind] : "list";
 }
 
 void editor_put_unpublished(const struct editor_place *place, struct html *html)
@@ -217,10 +220,13 @@ enum counter_next editor_show_kinds(struct turn *turn)
 static const char *say_rhythm(const struct html *html, const json_t *repeat)
 {
     const char *every = json_word(repeat, "every");
-    const char *word = text_word(html->lang, "key_word.every",
-                                 str_starts(every, "month")     ? "month"
-                                 : str_starts(every, "quarter") ? "quarter"
-                                                                : every);
+    const char *period = every;
+    if (str_starts(every, "month")) {
+        period = "month";
+    } else if (str_starts(every, "quarter")) {
+        period = "quarter";
+    }
+    const char *word = text_word(html->lang, "key_word.every", period);
     return word != NULL ? word : "";
 }
 
@@ -407,17 +413,19 @@ enum counter_next editor_show_list(const struct editor_place *place)
                                                       : place_kind_title(place);
     bool is_duty = place->kind == CONTENT_DUTY;
     bool is_offer = editable_find(place->kind)->shelf == SHELF_OFFERS;
+    const char *back = EDITOR_SETTINGS;
+    enum msg back_label = MSG_PROGRAMMES_SETTINGS;
+    if (is_duty) {
+        back = COUNTER_LEDGER "/rota";
+        back_label = MSG_HOURS_TITLE;
+    } else if (is_offer) {
+        back = COUNTER_CONTENT;
+        back_label = MSG_EDITOR_TITLE;
+    }
     frame_begin(turn, &html, title, "editing column");
     place_begin_head(place, &html,
-                     arena_printf(turn->arena, "%s?station=%s",
-                                  is_duty    ? COUNTER_LEDGER "/rota"
-                                  : is_offer ? COUNTER_CONTENT
-                                             : EDITOR_SETTINGS,
-                                  place->sitting->station),
-                     text_get(turn->lang, is_duty    ? MSG_HOURS_TITLE
-                                          : is_offer ? MSG_EDITOR_TITLE
-                                                     : MSG_PROGRAMMES_SETTINGS),
-                     title);
+                     arena_printf(turn->arena, "%s?station=%s", back, place->sitting->station),
+                     text_get(turn->lang, back_label), title);
     if ((place->kind == CONTENT_ESTATE || place->kind == CONTENT_ROAD) &&
         turn->member.role == MEMBER_HEAD) {
         html_button(&html,

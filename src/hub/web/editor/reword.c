@@ -64,10 +64,8 @@ static const char *offer_overnight(const struct sheet *sheet, const char *path, 
                   sheet->kind != CONTENT_ROOM && values_get(sheet->values, "ends")[0] != '\0' &&
                   values_get(sheet->values, "overnight")[0] == '\0';
     bool is_front = key_list_has(key_form_of(sheet->shape).front, "overnight");
-    return can_be
-               ? text_fmt(sheet->arena, sheet->lang,
-                          is_front ? MSG_EDITOR_OR_OVERNIGHT : MSG_EDITOR_OR_OVERNIGHT_FOLDED, text)
-               : text;
+    enum msg offer = is_front ? MSG_EDITOR_OR_OVERNIGHT : MSG_EDITOR_OR_OVERNIGHT_FOLDED;
+    return can_be ? text_fmt(sheet->arena, sheet->lang, offer, text) : text;
 }
 
 /* Returns the shape that has the path's last key, or NULL. */
@@ -85,11 +83,13 @@ static const char *say_excess(const struct sheet *sheet, const struct rule *rule
                               enum lang of)
 {
     int64_t excess = (int64_t)utf8_count(text) - rule_most(rule, of);
-    return excess <= 0 ? NULL
-                       : text_fmt(sheet->arena, sheet->lang,
-                                  of == LANG_ZH ? MSG_EDITOR_TOO_LONG : MSG_EDITOR_ENGLISH_TOO_LONG,
-                                  text_number(sheet->arena, excess),
-                                  text_number(sheet->arena, rule_most(rule, of)));
+    if (excess <= 0) {
+        return NULL;
+    }
+    return text_fmt(sheet->arena, sheet->lang,
+                    of == LANG_ZH ? MSG_EDITOR_TOO_LONG : MSG_EDITOR_ENGLISH_TOO_LONG,
+                    text_number(sheet->arena, excess),
+                    text_number(sheet->arena, rule_most(rule, of)));
 }
 
 /* Each kind of rhythm needs one or two of these keys. */
@@ -112,8 +112,8 @@ const char *sheet_say_plainly(const struct sheet *sheet, const char *path)
 {
     const struct shape *shape = find_holder(sheet->shape, path, sheet->arena);
     const char *last = strrchr(path, '.');
-    const struct rule *rule =
-        shape != NULL ? rule_find(shape, last != NULL ? last + 1 : path) : NULL;
+    const char *key = last != NULL ? last + 1 : path;
+    const struct rule *rule = shape != NULL ? rule_find(shape, key) : NULL;
     if (rule == NULL) {
         return NULL;
     }

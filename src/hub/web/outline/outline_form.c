@@ -41,13 +41,25 @@ static int width_of(const struct ledger_field *field)
             em += 2 + (strlen(label) + utf8_count(label)) / 4; /* Latin letters are half as wide. */
             em += field->options[i].line != NULL ? QUARTER_EM : 0;
         }
-        return em <= QUARTER_EM ? 1 : em <= (size_t)2 * QUARTER_EM ? 2 : QUARTERS;
+        if (em <= QUARTER_EM) {
+            return 1;
+        }
+        if (em <= (size_t)2 * QUARTER_EM) {
+            return 2;
+        }
+        return QUARTERS;
     }
     bool is_text = field->kind == LEDGER_FIELD_TEXT || field->kind == LEDGER_FIELD_CODE;
-    return field->kind == LEDGER_FIELD_LINES || field->kind == LEDGER_FIELD_SECRET ? QUARTERS
-           : is_text && field->most > 3 * SHORT_TEXT                               ? QUARTERS
-           : is_text && field->most > SHORT_TEXT                                   ? 2
-                                                                                   : 1;
+    if (field->kind == LEDGER_FIELD_LINES || field->kind == LEDGER_FIELD_SECRET) {
+        return QUARTERS;
+    }
+    if (is_text && field->most > 3 * SHORT_TEXT) {
+        return QUARTERS;
+    }
+    if (is_text && field->most > SHORT_TEXT) {
+        return 2;
+    }
+    return 1;
 }
 
 static bool is_changed(const struct form *form, const struct ledger_field *field)
@@ -56,15 +68,35 @@ static bool is_changed(const struct form *form, const struct ledger_field *field
            field->is_answered && !str_equal(field->value, field->stored);
 }
 
+static const char *say_remark(const struct html *html, const struct ledger_field *field)
+{
+    if (field->kind == LEDGER_FIELD_SEVERAL) {
+        return field->options_len > 1 ? html_say(html, MSG_FIELDS_SEVERAL) : NULL;
+    }
+    if (field->is_optional) {
+        return html_say(html, MSG_FIELDS_OPTIONAL);
+    }
+    return NULL;
+}
+
+static const char *say_help(const struct form *form, const struct ledger_field *field,
+                            const char *former)
+{
+    if (!is_changed(form, field)) {
+        return field->hint;
+    }
+    if (former[0] != '\0') {
+        return html_say(form->html, MSG_FIELDS_WAS, former);
+    }
+    return html_say(form->html, MSG_FIELDS_WAS_EMPTY);
+}
+
 /* A box is narrow, so its hint goes below it, unless the former value is there. */
 static struct web_field describe(const struct form *form, const struct ledger_field *field)
 {
     struct html *html = form->html;
     const char *former = answers_say(html->arena, field, field->stored);
-    const char *remark = field->kind == LEDGER_FIELD_SEVERAL
-                             ? (field->options_len > 1 ? html_say(html, MSG_FIELDS_SEVERAL) : NULL)
-                         : field->is_optional ? html_say(html, MSG_FIELDS_OPTIONAL)
-                                              : NULL;
+    const char *remark = say_remark(html, field);
     return (struct web_field){.label = field->label,
                               .name = answers_name(html->arena, field),
                               .value = field->kind != LEDGER_FIELD_SECRET ? field->value : NULL,
@@ -72,9 +104,7 @@ static struct web_field describe(const struct form *form, const struct ledger_fi
                                                  form->view->is_inner ? "inner" : "field",
                                                  field->name),
                               .error = form->view->shows_errors ? field->error : NULL,
-                              .help = !is_changed(form, field) ? field->hint
-                                      : former[0] != '\0' ? html_say(html, MSG_FIELDS_WAS, former)
-                                                          : html_say(html, MSG_FIELDS_WAS_EMPTY),
+                              .help = say_help(form, field, former),
                               .classes = arena_printf(html->arena, "wide-%d%s", width_of(field),
                                                       is_changed(form, field) ? " changed" : ""),
                               .beside = html_some(html, " <small>%s</small>", remark)};
@@ -128,9 +158,10 @@ static void put_buttons(struct form *form, const struct ledger_field *field)
         put_option(form, field, &shown,
                    &(struct ledger_option){.id = "", .label = html_say(html, MSG_FIELDS_NONE)});
     }
+    const char *said_class = shown.error != NULL ? "error" : "small";
     html_write(html, "</div>%s</fieldset>\n",
-               said != NULL ? html_format(html, "<p class=\"%s\" id=\"%s\">%s</p>",
-                                          shown.error != NULL ? "error" : "small", said_id, said)
+               said != NULL ? html_format(html, "<p class=\"%s\" id=\"%s\">%s</p>", said_class,
+                                          said_id, said)
                             : MARKUP(""));
 }
 
@@ -155,14 +186,24 @@ static void put_menu(struct html *html, const struct ledger_field *field,
 
 static struct attributes describe_kind(struct html *html, enum ledger_field_kind kind)
 {
-    return kind == LEDGER_FIELD_LINES    ? ATTRIBUTES(" rows=\"2\"")
-           : kind == LEDGER_FIELD_NUMBER ? ATTRIBUTES(" inputmode=\"numeric\"")
-           : kind == LEDGER_FIELD_PHONE  ? ATTRIBUTES(" type=\"tel\"")
-           : kind == LEDGER_FIELD_DATE   ? html_moment(html, MOMENT_DAY)
-           : kind == LEDGER_FIELD_TIME   ? html_moment(html, MOMENT_TIME)
-           : kind == LEDGER_FIELD_CODE   ? ATTRIBUTES(" spellcheck=\"false\" data-scanned")
-           : kind == LEDGER_FIELD_SECRET ? ATTRIBUTES(" type=\"password\" autocomplete=\"off\"")
-                                         : ATTRIBUTES("");
+    switch (kind) {
+    case LEDGER_FIELD_LINES:
+        return ATTRIBUTES(" rows=\"2\"");
+    case LEDGER_FIELD_NUMBER:
+        return ATTRIBUTES(" inputmode=\"numeric\"");
+    case LEDGER_FIELD_PHONE:
+        return ATTRIBUTES(" type=\"tel\"");
+    case LEDGER_FIELD_DATE:
+        return html_moment(html, MOMENT_DAY);
+    case LEDGER_FIELD_TIME:
+        return html_moment(html, MOMENT_TIME);
+    case LEDGER_FIELD_CODE:
+        return ATTRIBUTES(" spellcheck=\"false\" data-scanned");
+    case LEDGER_FIELD_SECRET:
+        return ATTRIBUTES(" type=\"password\" autocomplete=\"off\"");
+    default:
+        return ATTRIBUTES("");
+    }
 }
 
 /* The hub judges every field, so the browser is asked to refuse nothing and to cut nothing. */

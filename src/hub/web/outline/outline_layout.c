@@ -56,10 +56,16 @@ static enum place place_section(const struct outline *page, size_t at)
     while (end < page->n && parts[end].kind != OUTLINE_HEADING) {
         end++;
     }
-    return has_kind(parts + at, end - at, 1U << OUTLINE_FIELD)       ? AT_FORM
-           : parts[at].kind == OUTLINE_HEADING && parts[at].is_aside ? AT_ASIDE
-           : has_kind(parts, at, 1U << OUTLINE_FIELD)                ? AT_END
-                                                                     : AT_START;
+    if (has_kind(parts + at, end - at, 1U << OUTLINE_FIELD)) {
+        return AT_FORM;
+    }
+    if (parts[at].kind == OUTLINE_HEADING && parts[at].is_aside) {
+        return AT_ASIDE;
+    }
+    if (has_kind(parts, at, 1U << OUTLINE_FIELD)) {
+        return AT_END;
+    }
+    return AT_START;
 }
 
 static void find_places(const struct studio_view *view, enum place *places)
@@ -86,9 +92,13 @@ static void find_places(const struct studio_view *view, enum place *places)
             place = AT_START;
         }
         for (size_t i = at; i < at + len; i++) {
-            places[i] = parts[i].submits && has_form ? AT_SUBMITS
-                        : parts[i].takes_ticks       ? AT_TICKS
-                                                     : place;
+            if (parts[i].submits && has_form) {
+                places[i] = AT_SUBMITS;
+            } else if (parts[i].takes_ticks) {
+                places[i] = AT_TICKS;
+            } else {
+                places[i] = place;
+            }
         }
     }
 }

@@ -44,9 +44,11 @@ static struct markup make_label(struct html *html, const struct outline_part *pa
     if (!is_given(part->label)) {
         return MARKUP("");
     }
-    return colour != NULL ? html_format(html, "<span class=\"%s %s\">%s%s</span>",
-                                        is_marked ? "mark" : "toned", colour, icon, part->label)
-                          : html_format(html, "%s%s", icon, part->label);
+    if (colour == NULL) {
+        return html_format(html, "%s%s", icon, part->label);
+    }
+    return html_format(html, "<span class=\"%s %s\">%s%s</span>", is_marked ? "mark" : "toned",
+                       colour, icon, part->label);
 }
 
 static struct markup make_meter(struct html *html, const struct outline_part *value)
@@ -54,7 +56,12 @@ static struct markup make_meter(struct html *html, const struct outline_part *va
     if (value->most <= 0) {
         return MARKUP("");
     }
-    int amount = value->amount < 0 ? 0 : value->amount < value->most ? value->amount : value->most;
+    int amount = value->amount;
+    if (amount < 0) {
+        amount = 0;
+    } else if (amount > value->most) {
+        amount = value->most;
+    }
     return html_format(html,
                        "<svg class=\"meter%s\" viewBox=\"0 0 %d 1\" preserveAspectRatio=\"none\""
                        " aria-hidden=\"true\"><rect width=\"%d\" height=\"1\"/></svg> ",
@@ -132,6 +139,21 @@ static void put_under(const struct table *table, const char *classes, struct mar
     }
 }
 
+static const char *choose_tint(const struct outline_part *row, struct markup opened,
+                               bool is_doubtful)
+{
+    if (!markup_is_empty(opened)) {
+        return "current";
+    }
+    if (row->mark == OUTLINE_RED || row->tone == OUTLINE_WRONG) {
+        return "wrong";
+    }
+    if (is_doubtful) {
+        return "doubt";
+    }
+    return "";
+}
+
 static void put_row(const struct table *table, const struct outline_part *parts, size_t n)
 {
     struct html *html = table->html;
@@ -142,10 +164,7 @@ static void put_row(const struct table *table, const struct outline_part *parts,
         is_doubtful =
             is_doubtful || (parts[i].kind == OUTLINE_REMARK && parts[i].tone >= OUTLINE_CAUTION);
     }
-    const char *tint = !markup_is_empty(opened)                                         ? "current"
-                       : parts[0].mark == OUTLINE_RED || parts[0].tone == OUTLINE_WRONG ? "wrong"
-                       : is_doubtful                                                    ? "doubt"
-                                                                                        : "";
+    const char *tint = choose_tint(&parts[0], opened, is_doubtful);
     html_write(html, "<tr%a>", html_attribute(html, "class", tint));
     if (table->has_ticks) {
         put_tick(table, parts);
@@ -222,13 +241,13 @@ static struct markup make_heads(const struct table *table)
         } else if (is_vacant(table, i)) {
             words = html_format(html, "<span class=\"vacant\">%s</span>", words);
         }
-        html_write(
-            html, "%s",
-            !is_given(head->label)
-                ? MARKUP("<td></td>")
-                : html_format(html, "<th scope=\"col\"%a%a>%s</th>",
-                              html_attribute(html, "class", head->is_number ? "right" : NULL),
-                              html_attribute(html, "aria-sort", sorts ? "other" : NULL), words));
+        if (is_given(head->label)) {
+            html_write(html, "<th scope=\"col\"%a%a>%s</th>",
+                       html_attribute(html, "class", head->is_number ? "right" : NULL),
+                       html_attribute(html, "aria-sort", sorts ? "other" : NULL), words);
+        } else {
+            html_write(html, "<td></td>");
+        }
     }
     if (table->has_actions) {
         html_write(html, "<th scope=\"col\"><span class=\"unseen\">%s</span></th>",

@@ -89,14 +89,23 @@ static const char *link_form(const struct programme_page *page, const char *key)
                         page->installer.station);
 }
 
+static enum msg choose_offer_label(const struct installed *row)
+{
+    if (row == NULL) {
+        return MSG_EDITOR_ADD_ONE;
+    }
+    if (row->is_stopped) {
+        return MSG_PROGRAMMES_RESTART;
+    }
+    return MSG_PROGRAMMES_CHANGE;
+}
+
 static void put_offer(const struct programme_page *page, struct html *html,
                       const struct programme *programme)
 {
     const struct installed *row = installed_find(page->list, programme->key);
     const struct web_button button = {
-        html_say(html, row == NULL       ? MSG_EDITOR_ADD_ONE
-                       : row->is_stopped ? MSG_PROGRAMMES_RESTART
-                                         : MSG_PROGRAMMES_CHANGE),
+        html_say(html, choose_offer_label(row)),
         .classes = row == NULL || row->is_stopped ? "little" : "little plain",
         .href = row == NULL ? link_form(page, programme->key)
                             : programme_address(page, programme->key, ""),
@@ -213,11 +222,20 @@ static void put_offers(const struct programme_page *page, struct html *html)
     size_t mark = html_mark(html);
     for (size_t i = 0; i < examples->programmes_len; i++) {
         const struct programme *one = &examples->programmes[i];
-        if (!one->is_dropped &&
-            (words.typed[0] != '\0' ? is_found(examples, one, words)
-             : wants_stock          ? is_stock(examples, one)
-             : wants_care           ? has_care(examples, one)
-                                    : chosen != NULL && str_equal(one->group, chosen->group))) {
+        if (one->is_dropped) {
+            continue;
+        }
+        bool is_wanted;
+        if (words.typed[0] != '\0') {
+            is_wanted = is_found(examples, one, words);
+        } else if (wants_stock) {
+            is_wanted = is_stock(examples, one);
+        } else if (wants_care) {
+            is_wanted = has_care(examples, one);
+        } else {
+            is_wanted = chosen != NULL && str_equal(one->group, chosen->group);
+        }
+        if (is_wanted) {
             put_offer(page, html, one);
         }
     }

@@ -49,6 +49,13 @@ static void put_facts(const struct programme_page *page, struct html *html,
     html_write(html, "</form>\n");
 }
 
+static const char *summarise_object(const struct programme_page *page, struct html *html,
+                                    const struct installed_object *object)
+{
+    return promise_words_fit(object->kind == CONTENT_REQUEST ? page->station : NULL,
+                             editor_summarise(html, object->json), html->now, html->arena);
+}
+
 static void put_object(const struct programme_page *page, struct html *html,
                        const struct installed_object *object)
 {
@@ -56,17 +63,14 @@ static void put_object(const struct programme_page *page, struct html *html,
                                     page->examples.today, html->arena};
     const char *name = words_with_kind(&wording, content_kind_word(object->kind), object->json);
     const char *address = programme_edit_address(page, object);
-    html_write(
-        html, "<li>%s<span class=\"grow\">%s%s</span></li>\n",
-        markup_icon(html, editor_find_icon(object->kind, object->json)),
-        address != NULL ? html_format(html, "<a class=\"open\" href=\"%s\">%s</a>", address, name)
-                        : html_format(html, "%s", name),
-        html_some(html, "<small>%s</small>",
-                  address != NULL
-                      ? promise_words_fit(object->kind == CONTENT_REQUEST ? page->station : NULL,
-                                          editor_summarise(html, object->json), html->now,
-                                          html->arena)
-                      : html_say(html, MSG_EDITOR_NOT_YOURS)));
+    html_write(html, "<li>%s<span class=\"grow\">%s%s</span></li>\n",
+               markup_icon(html, editor_find_icon(object->kind, object->json)),
+               address != NULL
+                   ? html_format(html, "<a class=\"open\" href=\"%s\">%s</a>", address, name)
+                   : html_format(html, "%s", name),
+               html_some(html, "<small>%s</small>",
+                         address != NULL ? summarise_object(page, html, object)
+                                         : html_say(html, MSG_EDITOR_NOT_YOURS)));
 }
 
 static void put_objects(const struct programme_page *page, struct html *html)

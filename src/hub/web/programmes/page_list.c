@@ -85,10 +85,16 @@ static void mark_updates(const struct programme_page *page, const json_t *marks,
 /* What needs attention comes first, and what has stopped comes last. */
 static int rank(const struct row *row)
 {
-    return row->is_unpublished || row->untold > 0 ? 0
-           : row->is_in[SHOW_UPDATED]             ? 1
-           : row->is_in[SHOW_RUNNING]             ? 2
-                                                  : 3;
+    if (row->is_unpublished || row->untold > 0) {
+        return 0;
+    }
+    if (row->is_in[SHOW_UPDATED]) {
+        return 1;
+    }
+    if (row->is_in[SHOW_RUNNING]) {
+        return 2;
+    }
+    return 3;
 }
 
 static int compare_rows(const void *a, const void *b)
@@ -271,11 +277,16 @@ static enum filter put_tabs(const struct programme_page *page, struct html *html
 static const char *name_group(const struct html *html, const struct row *row)
 {
     const struct programme *programme = row->installed->programme;
-    return row->is_unpublished || row->untold > 0 || row->is_in[SHOW_UPDATED]
-               ? text_get(html->lang, MSG_PROGRAMMES_GROUP_WAITING)
-           : row->is_in[SHOW_STOPPED] ? text_get(html->lang, MSG_PROGRAMMES_IS_STOPPED)
-           : programme != NULL        ? programme->group
-                                      : text_get(html->lang, MSG_PROGRAMMES_GROUP_OTHER);
+    if (row->is_unpublished || row->untold > 0 || row->is_in[SHOW_UPDATED]) {
+        return text_get(html->lang, MSG_PROGRAMMES_GROUP_WAITING);
+    }
+    if (row->is_in[SHOW_STOPPED]) {
+        return text_get(html->lang, MSG_PROGRAMMES_IS_STOPPED);
+    }
+    if (programme != NULL) {
+        return programme->group;
+    }
+    return text_get(html->lang, MSG_PROGRAMMES_GROUP_OTHER);
 }
 
 /* Each group is written where its first row is. */

@@ -88,14 +88,23 @@ static struct start make_start(const struct programme_page *page, struct program
     return start;
 }
 
+static enum msg choose_introduction(const struct programme_page *page, const struct start *start)
+{
+    if (!start->is_answered) {
+        return MSG_PROGRAMMES_ASK;
+    }
+    if (page->row != NULL) {
+        return MSG_PROGRAMMES_RESTART_LINE;
+    }
+    return MSG_PROGRAMMES_READ;
+}
+
 static void put_form(const struct programme_page *page, struct html *html,
                      const struct start *start, bool can_add)
 {
     programme_begin_form(page, html, can_add ? "adopt" : "ask", start->stamp);
     html_write(html, "<div class=\"card\"><div class=\"body stack\"><p>%s</p>",
-               html_say(html, !start->is_answered ? MSG_PROGRAMMES_ASK
-                              : page->row != NULL ? MSG_PROGRAMMES_RESTART_LINE
-                                                  : MSG_PROGRAMMES_READ));
+               html_say(html, choose_introduction(page, start)));
     if (start->questions.n > 0) {
         programme_put_questions(html, &start->questions);
     }

@@ -18,10 +18,10 @@ enum counter_next programmes_handle_one(struct turn *turn)
     }
     if (str_starts(path, PROGRAMMES_FORM)) { /* Only this page keeps what was typed. */
         turn->rest = path + strlen(PROGRAMMES_FORM);
-        return is_sent && counter_take_draft(turn, true)
-                   ? COUNTER_ANSWERS
-                   : programme_handle_ready_made(turn,
-                                                 is_sent ? editor_take_form : editor_show_form);
+        if (is_sent && counter_take_draft(turn, true)) {
+            return COUNTER_ANSWERS;
+        }
+        return programme_handle_ready_made(turn, is_sent ? editor_take_form : editor_show_form);
     }
     if (!programme_enter(turn, &page)) {
         return COUNTER_ANSWERS;

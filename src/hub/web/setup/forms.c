@@ -50,10 +50,11 @@ static void store_station(struct counter_job *job, struct store *store)
 static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
                    struct counter_answer *answer)
 {
-    const char *link = is_stored && job->status == OK
-                           ? job->onward
-                           : counter_add_query(arena, step_link(arena, STEP_PROGRAMMES),
-                                               job->status == ERR_PARSE ? "why=unfit" : "why=busy");
+    const char *link = job->onward;
+    if (!is_stored || job->status != OK) {
+        link = counter_add_query(arena, step_link(arena, STEP_PROGRAMMES),
+                                 job->status == ERR_PARSE ? "why=unfit" : "why=busy");
+    }
     counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s", link));
 }
 

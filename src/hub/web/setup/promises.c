@@ -34,9 +34,13 @@ struct listing {
 
 static const char *join(struct arena *arena, const char *list, const char *more)
 {
-    return more[0] == '\0'   ? list
-           : list[0] == '\0' ? more
-                             : arena_printf(arena, "%s / %s", list, more);
+    if (more[0] == '\0') {
+        return list;
+    }
+    if (list[0] == '\0') {
+        return more;
+    }
+    return arena_printf(arena, "%s / %s", list, more);
 }
 
 static const char *name_object(const struct wording *wording, const char *kind,
@@ -100,10 +104,12 @@ static void put_object(const struct listing *listing, const char *kind, const js
     const struct wording *wording = &listing->wording;
     const struct edit creation = {{kind, json_word(now, "id"), "", ""}, NULL, now};
     const char *name = name_object(wording, kind, now);
-    const char *line = was != NULL ? ""
-                       : str_equal(kind, "station")
-                           ? describe_week(wording, json_object_get(now, "week"))
-                           : new_promises_append(wording, &listing->station, &creation, "");
+    const char *line = "";
+    if (was == NULL) {
+        line = str_equal(kind, "station")
+                   ? describe_week(wording, json_object_get(now, "week"))
+                   : new_promises_append(wording, &listing->station, &creation, "");
+    }
     struct markup texts =
         list_new_texts(listing, was, now, arena_printf(html->arena, "%s\n%s", name, line));
     html_write(html, "<li class=\"promise\"><div class=\"grow\"><b>%s</b>%s",

@@ -138,13 +138,25 @@ static bool is_outside_hours(const struct trial *trial, struct html *html,
     return false;
 }
 
+static const char *say_row_warning(const struct trial *trial, struct html *html,
+                                   const struct setup_row *row)
+{
+    if (!row->is_ticked) {
+        return NULL;
+    }
+    if (!row->is_answered) {
+        return html_say(html, MSG_SETUP_UNANSWERED);
+    }
+    if (is_outside_hours(trial, html, row)) {
+        return html_say(html, MSG_HOURS_SHUT_TAG);
+    }
+    return NULL;
+}
+
 static void put_row(const struct trial *trial, struct html *html, const struct setup_row *row)
 {
     const struct station station = {.week = &trial->wizard->hours.week};
-    const char *warning = !row->is_ticked     ? NULL
-                          : !row->is_answered ? html_say(html, MSG_SETUP_UNANSWERED)
-                          : is_outside_hours(trial, html, row) ? html_say(html, MSG_HOURS_SHUT_TAG)
-                                                               : NULL;
+    const char *warning = say_row_warning(trial, html, row);
     html_write(html,
                "<li><label class=\"check\"><input type=\"checkbox\" value=\"1\" name=\"%s\"%a%a%a>"
                "<span id=\"promise-%s\" data-follows><b>%s</b>%s<small>%s</small></span></label>"
@@ -207,9 +219,13 @@ static const char *say_count(const struct trial *trial, struct html *html)
                                       : row->name;
         }
     }
-    return trial->station == NULL ? html_say(html, MSG_SETUP_FAILURE_UNFIT)
-           : waiting != NULL      ? html_say(html, MSG_SETUP_COUNT_WAITING, n, waiting)
-                                  : html_say(html, MSG_SETUP_COUNT, n);
+    if (trial->station == NULL) {
+        return html_say(html, MSG_SETUP_FAILURE_UNFIT);
+    }
+    if (waiting != NULL) {
+        return html_say(html, MSG_SETUP_COUNT_WAITING, n, waiting);
+    }
+    return html_say(html, MSG_SETUP_COUNT, n);
 }
 
 static void put_footer(const struct trial *trial, struct html *html)

@@ -109,9 +109,13 @@ bool wizard_enter(struct turn *turn, int page, struct wizard *out)
         counter_refuse(turn, UNAVAILABLE, MSG_SETUP_NO_EXAMPLES);
         return false;
     }
-    out->unfinished = !read_station(out) ? STEP_STATION
-                      : !read_hours(out) ? STEP_HOURS
-                                         : STEP_PROGRAMMES;
+    if (!read_station(out)) {
+        out->unfinished = STEP_STATION;
+    } else if (!read_hours(out)) {
+        out->unfinished = STEP_HOURS;
+    } else {
+        out->unfinished = STEP_PROGRAMMES;
+    }
     return true;
 }
 

@@ -137,10 +137,11 @@ struct update_mark updates_find_mark(const json_t *marks, const char *name)
 int64_t updates_count(const struct turn *turn, const json_t *marks)
 {
     int64_t shared = row_int(marks, "shared");
-    return turn->member.role != MEMBER_HEAD
-               ? 0
-               : row_int(marks, "own") +
-                     (shared > 0 && publication_may(turn->store, &turn->member, "") ? shared : 0);
+    if (turn->member.role != MEMBER_HEAD) {
+        return 0;
+    }
+    bool counts_shared = shared > 0 && publication_may(turn->store, &turn->member, "");
+    return row_int(marks, "own") + (counts_shared ? shared : 0);
 }
 
 bool updates_put_reminders(const struct turn *turn, struct html *html)

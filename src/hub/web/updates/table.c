@@ -68,10 +68,13 @@ static struct markup make_settled(struct html *html, enum msg outcome)
 static struct markup make_value(struct html *html, const char *value, bool is_new)
 {
     if (value == NULL || value[0] == '\0') {
-        return html_format(html, "<span class=\"muted\">%s</span>",
-                           html_say(html, value == NULL ? MSG_CONTENT_UPDATE_SAME
-                                          : is_new      ? MSG_CONTENT_UPDATE_REMOVED
-                                                        : MSG_CONTENT_UPDATE_ABSENT));
+        enum msg instead = MSG_CONTENT_UPDATE_ABSENT;
+        if (value == NULL) {
+            instead = MSG_CONTENT_UPDATE_SAME;
+        } else if (is_new) {
+            instead = MSG_CONTENT_UPDATE_REMOVED;
+        }
+        return html_format(html, "<span class=\"muted\">%s</span>", html_say(html, instead));
     }
     return is_new ? html_format(html, "<ins>%s</ins>", value) : html_format(html, "%s", value);
 }
