@@ -44,9 +44,10 @@ void request_put_rating(const struct request_view *view)
     for (size_t i = 0; i < view->steps_len && rated == NULL; i++) {
         rated = view->steps[i].rating != 0 ? &view->steps[i] : NULL;
     }
-    int rating = view->summary.rating != 0 ? view->summary.rating
-                 : rated != NULL           ? rated->rating
-                                           : 0;
+    int rating = view->summary.rating;
+    if (rating == 0 && rated != NULL) {
+        rating = rated->rating;
+    }
     const char *number = text_number(html->arena, rating);
     if (rating == 0) {
         return;
@@ -76,6 +77,29 @@ void request_put_rating(const struct request_view *view)
     html_card_end(html);
 }
 
+static const char *choose_message_tone(const struct notification_entry *entry)
+{
+    if (entry->state == NOTIFICATION_SENT && !advice_is_unconfirmed(entry)) {
+        return "green";
+    }
+    if (entry->state == NOTIFICATION_FAILED || entry->is_stalled) {
+        return "red";
+    }
+    return NULL;
+}
+
+static const char *say_message_state(const struct html *html,
+                                     const struct notification_entry *entry, const char *outcome)
+{
+    if (entry->is_stalled) {
+        return html_say(html, MSG_REQUESTS_STALLED);
+    }
+    if (outcome != NULL) {
+        return outcome;
+    }
+    return html_say_word(html, "alarm_told", notification_state_name(entry->state));
+}
+
 static void put_message(struct html *html, const struct notification_entry *entry)
 {
     enum msg by = entry->way == MESSAGING_CALL ? MSG_ESCALATION_BY_CALL : MSG_ESCALATION_BY_TEXT;
@@ -85,13 +109,8 @@ static void put_message(struct html *html, const struct notification_entry *entr
                            : reach_name_recipient(html->store, entry, html->lang, html->arena);
     const char *about = text_word(html->lang, "requests_told", entry->template_name);
     const char *outcome = advice_say_outcome(html->lang, entry);
-    const char *tone = entry->state == NOTIFICATION_SENT && !advice_is_unconfirmed(entry) ? "green"
-                       : entry->state == NOTIFICATION_FAILED || entry->is_stalled         ? "red"
-                                                                                          : NULL;
-    const char *state = entry->is_stalled ? html_say(html, MSG_REQUESTS_STALLED)
-                        : outcome != NULL ? outcome
-                                          : html_say_word(html, "alarm_told",
-                                                          notification_state_name(entry->state));
+    const char *tone = choose_message_tone(entry);
+    const char *state = say_message_state(html, entry, outcome);
     html_write(html,
                "<li><span class=\"grow\">%s<small>%s · %s%s</small></span><span%a>%s</span></li>",
                whom, way, request_row_say_time(html, entry->state_at),

@@ -70,21 +70,33 @@ static const char *name_station(const struct request_reader *reader, const char 
 static enum msg say_counted(const struct request_summary *summary)
 {
     enum request_role role = summary->status.role;
-    return summary->is_duplicate                                         ? MSG_RECOUNT_DUPLICATE
-           : !summary->is_reported                                       ? MSG_RECOUNT_NO
-           : role == REQUEST_ROLE_CLAIM                                  ? MSG_RECOUNT_CLAIM
-           : role != REQUEST_ROLE_RESIDENT && summary->first_due_at == 0 ? MSG_FINDING_COUNTED
-           : summary->status.is_following || summary->status.state == REQUEST_PROVISIONAL
-               ? MSG_RECOUNT_NO
-               : MSG_RECOUNT_YES;
+    if (summary->is_duplicate) {
+        return MSG_RECOUNT_DUPLICATE;
+    }
+    if (!summary->is_reported) {
+        return MSG_RECOUNT_NO;
+    }
+    if (role == REQUEST_ROLE_CLAIM) {
+        return MSG_RECOUNT_CLAIM;
+    }
+    if (role != REQUEST_ROLE_RESIDENT && summary->first_due_at == 0) {
+        return MSG_FINDING_COUNTED;
+    }
+    if (summary->status.is_following || summary->status.state == REQUEST_PROVISIONAL) {
+        return MSG_RECOUNT_NO;
+    }
+    return MSG_RECOUNT_YES;
 }
 
 static const char *say_source(enum lang lang, bool is_given, bool is_noted, bool is_by_reprint)
 {
-    enum msg source = is_noted        ? MSG_CALLER_NOTED
-                      : is_by_reprint ? MSG_CALLER_REPRINT
-                                      : MSG_CALLER_OWN;
-    return is_given ? text_get(lang, source) : "";
+    if (!is_given) {
+        return "";
+    }
+    if (is_noted) {
+        return text_get(lang, MSG_CALLER_NOTED);
+    }
+    return text_get(lang, is_by_reprint ? MSG_CALLER_REPRINT : MSG_CALLER_OWN);
 }
 
 static void add_request(const struct request_reader *reader, const struct hub_keys *keys,
@@ -201,11 +213,13 @@ enum counter_next requests_export(struct turn *turn)
     struct request_choice choice = request_choice_read(turn, reader.now);
     struct request_list list =
         request_list_find(&reader, &choice.filter, choice.tab, 0, EXPORT_ROWS_MAX);
-    if (choice.is_wrong || list.has_next || choice.lacks_older) {
-        counter_refuse(turn, choice.is_wrong ? BAD_REQUEST : TOO_LARGE,
-                       choice.is_wrong      ? MSG_COUNTER_BAD_ADDRESS
-                       : choice.lacks_older ? MSG_FIND_LACKS_OLDER
-                                            : MSG_REQUESTS_EXPORT_TOO_LARGE);
+    if (choice.is_wrong) {
+        counter_refuse(turn, BAD_REQUEST, MSG_COUNTER_BAD_ADDRESS);
+        return COUNTER_ANSWERS;
+    }
+    if (list.has_next || choice.lacks_older) {
+        counter_refuse(turn, TOO_LARGE,
+                       choice.lacks_older ? MSG_FIND_LACKS_OLDER : MSG_REQUESTS_EXPORT_TOO_LARGE);
         return COUNTER_ANSWERS;
     }
     if (begin_recording(turn, &reader, &choice)) {

@@ -216,10 +216,12 @@ static bool sign_form(struct turn *turn, struct draft *move)
     enum op_kind kind = (enum op_kind)op_kind_parse(move->move);
     /* Without a script a sentence stays chosen while the member types, so both are said. */
     bool is_internal = kind == OP_REQUEST_NOTE || kind == OP_CALL_BACK;
-    const char *words = kind == OP_REPLY ? text
-                        : is_internal
-                            ? ""
-                            : arena_printf(turn->arena, "%s%s", take_sentence(turn, kind), own);
+    const char *words = "";
+    if (kind == OP_REPLY) {
+        words = text;
+    } else if (!is_internal) {
+        words = arena_printf(turn->arena, "%s%s", take_sentence(turn, kind), own);
+    }
     if (!str_copy(move->note, sizeof move->note, words)) {
         return false;
     }
@@ -256,19 +258,36 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
     bool is_referral = kind == OP_REFUSE && strstr(job->said.data, ",\"referred\":1") != NULL;
     bool goes_on = is_accepted && kind == OP_TAKE && job->page != NULL;
     bool has_page = goes_back || goes_on;
-    const char *page = goes_on ? job->page : is_referral ? REQUEST_REFER : op_kind_word(kind);
+    const char *page;
+    if (goes_on) {
+        page = job->page;
+    } else if (is_referral) {
+        page = REQUEST_REFER;
+    } else {
+        page = op_kind_word(kind);
+    }
     counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "/matter/%s%s%s", job->ticket,
                                           has_page ? "/" : "", has_page ? page : ""));
     /* The advice to ring the resident first does not fit work that is already done. */
     if (!goes_on && session_find(&job->counter->sessions, job->cookie, &session) == SESSION_IN) {
-        session->outcome = is_accepted ? OUTCOME_DONE
-                           : is_judged ? OUTCOME_REFUSED
-                                       : OUTCOME_FAILED;
-        str_copy(session->outcome_word, sizeof session->outcome_word,
-                 !is_accepted  ? reason_word(job->verdict.reason)
-                 : is_referral ? REQUEST_REFER
-                 : has_told    ? JOB_STEP_TOLD
-                               : op_kind_word(job->kind));
+        if (is_accepted) {
+            session->outcome = OUTCOME_DONE;
+        } else if (is_judged) {
+            session->outcome = OUTCOME_REFUSED;
+        } else {
+            session->outcome = OUTCOME_FAILED;
+        }
+        const char *word;
+        if (!is_accepted) {
+            word = reason_word(job->verdict.reason);
+        } else if (is_referral) {
+            word = REQUEST_REFER;
+        } else if (has_told) {
+            word = JOB_STEP_TOLD;
+        } else {
+            word = op_kind_word(job->kind);
+        }
+        str_copy(session->outcome_word, sizeof session->outcome_word, word);
     }
 }
 

@@ -43,9 +43,13 @@ static const char *name_party(const struct request_view *view)
 {
     const struct job *job = view->job;
     const char *desk = job != NULL ? request_job_read(view, job->desk) : "";
-    return desk[0] != '\0'                  ? desk
-           : view->summary.party[0] != '\0' ? view->summary.party
-                                            : text_get(view->html->lang, MSG_PASSED_SOMEBODY);
+    if (desk[0] != '\0') {
+        return desk;
+    }
+    if (view->summary.party[0] != '\0') {
+        return view->summary.party;
+    }
+    return text_get(view->html->lang, MSG_PASSED_SOMEBODY);
 }
 
 static void put_title(const struct request_view *view)
@@ -77,7 +81,13 @@ static void put_title(const struct request_view *view)
 static int measure_percent(const struct request_summary *summary, instant at)
 {
     int64_t percent = 100 * (at - summary->began_at) / (summary->due_at - summary->began_at);
-    return percent < 0 ? 0 : percent > 100 ? 100 : (int)percent;
+    if (percent < 0) {
+        return 0;
+    }
+    if (percent > 100) {
+        return 100;
+    }
+    return (int)percent;
 }
 
 static void put_clock(const struct request_view *view)

@@ -29,16 +29,25 @@ static void put_hold(struct html *html, const struct job *job)
     }
 }
 
+static const char *say_reach(struct html *html, struct party_reach reach)
+{
+    switch (reach.told) {
+    case PARTY_SENT:
+        return html_say(html, MSG_PASSED_REACH_SENT, request_row_say_time(html, reach.at));
+    case PARTY_QUEUED:
+        return html_say(html, MSG_PASSED_REACH_QUEUED);
+    case PARTY_FAILED:
+        return html_say(html, MSG_PASSED_REACH_FAILED);
+    default:
+        return html_say(html, MSG_PASSED_REACH_NONE);
+    }
+}
+
 /* Until the party answers, staff need to know whether anything has told it of the job. */
 static void put_reach(struct html *html, const struct job *job)
 {
     struct party_reach reach = party_find_reach(html->store, job);
-    html_write(html, "<p id=\"reach\">%s</p>",
-               reach.told == PARTY_SENT
-                   ? html_say(html, MSG_PASSED_REACH_SENT, request_row_say_time(html, reach.at))
-               : reach.told == PARTY_QUEUED ? html_say(html, MSG_PASSED_REACH_QUEUED)
-               : reach.told == PARTY_FAILED ? html_say(html, MSG_PASSED_REACH_FAILED)
-                                            : html_say(html, MSG_PASSED_REACH_NONE));
+    html_write(html, "<p id=\"reach\">%s</p>", say_reach(html, reach));
 }
 
 void job_slip_put_reach(const struct request_view *view)

@@ -204,10 +204,16 @@ static void put_dates(const struct list_page *page)
 
 static enum msg find_order(enum request_tab tab)
 {
-    return tab < REQUEST_TAB_UNCONFIRMED ? MSG_REQUESTS_ORDER_OPEN
-           : tab == REQUEST_TAB_CALL     ? MSG_REQUESTS_ORDER_CALL
-           : tab == REQUEST_TAB_ALL      ? MSG_REQUESTS_ORDER_ALL
-                                         : MSG_REQUESTS_ORDER_SETTLED;
+    if (tab < REQUEST_TAB_UNCONFIRMED) {
+        return MSG_REQUESTS_ORDER_OPEN;
+    }
+    if (tab == REQUEST_TAB_CALL) {
+        return MSG_REQUESTS_ORDER_CALL;
+    }
+    if (tab == REQUEST_TAB_ALL) {
+        return MSG_REQUESTS_ORDER_ALL;
+    }
+    return MSG_REQUESTS_ORDER_SETTLED;
 }
 
 static void put_words(const struct list_page *page)
@@ -262,6 +268,17 @@ static bool is_of_settled(enum request_tab tab)
     return tab >= REQUEST_TAB_UNCONFIRMED;
 }
 
+static const char *choose_column_classes(enum msg head)
+{
+    if (head == MSG_REQUESTS_DUE) {
+        return "right";
+    }
+    if (head == MSG_REQUESTS_KIND) {
+        return "kind";
+    }
+    return NULL;
+}
+
 static void put_table_head(struct html *html, enum request_tab tab)
 {
     static const enum msg of_open[] = {
@@ -274,9 +291,7 @@ static void put_table_head(struct html *html, enum request_tab tab)
     size_t mark = html_mark(html);
     for (const enum msg *head = is_of_settled(tab) ? of_settled : of_open; *head != MSG_COUNT;
          head++) {
-        const char *classes = *head == MSG_REQUESTS_DUE    ? "right"
-                              : *head == MSG_REQUESTS_KIND ? "kind"
-                                                           : NULL;
+        const char *classes = choose_column_classes(*head);
         enum msg label =
             *head == MSG_REQUESTS_KEPT && tab == REQUEST_TAB_ALL ? MSG_REQUESTS_LIMIT : *head;
         html_write(html, "%s", markup_column(html, classes, html_say(html, label)));
@@ -295,11 +310,12 @@ static struct markup format_cell(struct html *html, const char *classes, const c
 /* Until the resident has rated it, the last cell says how the request ended. */
 static struct markup format_ending(struct html *html, const struct request_summary *summary)
 {
-    return summary->rating != 0
-               ? request_row_format_rating(html, summary)
-               : html_format(html, "<span class=\"%s\">%s</span>",
-                             summary->status.state == REQUEST_FILED ? "tag yellow" : "small",
-                             request_say(html->lang, &summary->status, TOLD_STAFF));
+    if (summary->rating != 0) {
+        return request_row_format_rating(html, summary);
+    }
+    return html_format(html, "<span class=\"%s\">%s</span>",
+                       summary->status.state == REQUEST_FILED ? "tag yellow" : "small",
+                       request_say(html->lang, &summary->status, TOLD_STAFF));
 }
 
 static void put_row(struct html *html, enum request_tab tab, const struct request_summary *summary)
@@ -356,16 +372,24 @@ static void put_paging(const struct list_page *page)
     html_write(html, "</footer>");
 }
 
+static enum msg explain_empty_list(const struct request_choice *choice)
+{
+    if (choice->is_filtered) {
+        return MSG_REQUESTS_NONE_FOUND;
+    }
+    if (choice->tab == REQUEST_TAB_OPEN && choice->page == 1) {
+        return MSG_COUNTER_NONE;
+    }
+    return MSG_COUNTER_NONE_HERE;
+}
+
 static void put_results(const struct list_page *page)
 {
     struct html *html = page->html;
     const struct request_choice *choice = page->choice;
     html_write(html, "<div id=\"results\" data-live>");
     if (page->list->n == 0) {
-        enum msg why = choice->is_filtered ? MSG_REQUESTS_NONE_FOUND
-                       : choice->tab == REQUEST_TAB_OPEN && choice->page == 1
-                           ? MSG_COUNTER_NONE
-                           : MSG_COUNTER_NONE_HERE;
+        enum msg why = explain_empty_list(choice);
         html_write(html, "<p class=\"nothing muted\">%s</p>", html_say(html, why));
     } else {
         put_table_head(html, choice->tab);

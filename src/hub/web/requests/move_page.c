@@ -202,6 +202,20 @@ static void put_home(struct html *html, const struct web_draft *draft)
     end_choices(html);
 }
 
+static int find_usual_sentence(const struct request_view *view, enum op_kind kind)
+{
+    if (kind == OP_DONE) {
+        return 1;
+    }
+    if (kind == OP_TRANSFER) {
+        return REQUEST_WHY_ASSIGNED;
+    }
+    if (view->is_referral) {
+        return 0;
+    }
+    return -1;
+}
+
 /* A sentence is chosen beforehand only where it claims nothing but the move itself. */
 static void put_sentences(const struct request_view *view, enum op_kind kind,
                           const struct web_draft *draft)
@@ -209,10 +223,7 @@ static void put_sentences(const struct request_view *view, enum op_kind kind,
     struct html *html = view->html;
     bool is_public =
         row_int(view->details, "is_public") != 0 && (kind == OP_DONE || kind == OP_REFUSE);
-    int usual = kind == OP_DONE       ? 1
-                : kind == OP_TRANSFER ? REQUEST_WHY_ASSIGNED
-                : view->is_referral   ? 0
-                                      : -1;
+    int usual = find_usual_sentence(view, kind);
     /* No ready sentence of a transfer fits an outside party, but the member's own words do. */
     html_write(html, "<fieldset><legend>%s %s</legend><div class=\"choices%s\">\n",
                html_say(html, kind == OP_REDO ? MSG_COUNTER_NOTE_REDO : MSG_REQUESTS_TELL),

@@ -39,6 +39,19 @@
 
 /* ---- the actions ---- */
 
+static const char *say_move_label(const struct request_view *view, enum op_kind kind)
+{
+    struct html *html = view->html;
+    if (kind == OP_TRANSFER && view->summary.handler[0] == '\0' &&
+        !request_job_allows(view, OP_JOB_PASS)) {
+        return html_say(html, MSG_REQUESTS_ASSIGN);
+    }
+    if (kind == OP_DONE && view->summary.status.passed == PASSED_FINISHED) {
+        return html_say(html, MSG_VISITS_DONE_WITH_WORDS);
+    }
+    return request_say_move(html->lang, &view->summary.status, kind);
+}
+
 /* `classes` NULL: it is an item of the menu. */
 static void put_move_link(const struct request_view *view, enum op_kind kind, const char *classes)
 {
@@ -49,12 +62,7 @@ static void put_move_link(const struct request_view *view, enum op_kind kind, co
     }
     const char *href =
         html_address(html->arena, COUNTER_ROOT "/matter/%s/%s", view->summary.ticket, move);
-    const char *label = kind == OP_TRANSFER && view->summary.handler[0] == '\0' &&
-                                !request_job_allows(view, OP_JOB_PASS)
-                            ? html_say(html, MSG_REQUESTS_ASSIGN)
-                        : kind == OP_DONE && view->summary.status.passed == PASSED_FINISHED
-                            ? html_say(html, MSG_VISITS_DONE_WITH_WORDS)
-                            : request_say_move(html->lang, &view->summary.status, kind);
+    const char *label = say_move_label(view, kind);
     if (classes != NULL) {
         html_button(html, (struct web_button){label, kind == OP_DONE ? "check" : NULL, classes,
                                               .href = href});
@@ -150,15 +158,26 @@ static void put_actions(const struct request_view *view)
 
 /* ---- what it is ---- */
 
+static const char *choose_state_tone(enum request_state state)
+{
+    if (state == REQUEST_FILED) {
+        return " yellow";
+    }
+    if (request_is_open(state)) {
+        return " blue";
+    }
+    if (request_is_completed(state)) {
+        return " green";
+    }
+    return "";
+}
+
 static void put_head(const struct request_view *view)
 {
     struct html *html = view->html;
     const struct request_summary *summary = &view->summary;
     char number[NUMBER_SHOWN_SIZE];
-    const char *tone = summary->status.state == REQUEST_FILED        ? " yellow"
-                       : request_is_open(summary->status.state)      ? " blue"
-                       : request_is_completed(summary->status.state) ? " green"
-                                                                     : "";
+    const char *tone = choose_state_tone(summary->status.state);
     const char *reopened = summary->is_reopened ? html_say(html, MSG_REQUESTS_REOPENED) : NULL;
     number_show(summary->ticket, number);
     html_write(
@@ -193,12 +212,16 @@ static void put_care_case(const struct request_view *view, struct ledger_call *c
         struct markup link = is_alert || one.may || one.task != CARE_TASK_NONE
                                  ? markup_button(html, enter)
                                  : MARKUP("");
-        html_notice_box(html, (struct web_notice){is_alert  ? "bad"
-                                                  : is_open ? "warn"
-                                                            : "good",
-                                                  .content = html_format(
-                                                      html, "<b>%s</b> %s",
-                                                      care_describe_case(call, &one).state, link)});
+        const char *tone = "good";
+        if (is_alert) {
+            tone = "bad";
+        } else if (is_open) {
+            tone = "warn";
+        }
+        html_notice_box(
+            html, (struct web_notice){
+                      tone, .content = html_format(html, "<b>%s</b> %s",
+                                                   care_describe_case(call, &one).state, link)});
     }
 }
 
@@ -461,9 +484,12 @@ enum counter_next requests_show_one(struct turn *turn)
     struct html html;
     size_t len = strcspn(turn->rest, "/");
     bool is_referral = str_equal(turn->rest + len, "/" REQUEST_REFER);
-    int move = is_referral               ? OP_REFUSE
-               : turn->rest[len] != '\0' ? op_kind_parse(turn->rest + len + 1)
-                                         : -1;
+    int move = -1;
+    if (is_referral) {
+        move = OP_REFUSE;
+    } else if (turn->rest[len] != '\0') {
+        move = op_kind_parse(turn->rest + len + 1);
+    }
     bool is_move = move >= 0 && request_has_move_page((enum op_kind)move);
     if (!number_parse(arena_strndup(turn->arena, turn->rest, len), ticket)) {
         return turn_go(turn, "/requests");

@@ -16,9 +16,13 @@ static const char *say_source(struct html *html, const struct agreement *agreeme
         return html_say(html, MSG_READERS_NOTED_BY, is_known ? member.name : agreement->member,
                         time);
     }
-    return agreement->is_own                        ? html_say(html, MSG_READERS_OWN)
-           : agreement->answer != CONSENT_NOT_ASKED ? html_say(html, MSG_READERS_WHEN_FILED)
-                                                    : NULL;
+    if (agreement->is_own) {
+        return html_say(html, MSG_READERS_OWN);
+    }
+    if (agreement->answer != CONSENT_NOT_ASKED) {
+        return html_say(html, MSG_READERS_WHEN_FILED);
+    }
+    return NULL;
 }
 
 static void put_button(const struct request_view *view, const char *result, enum msg label)

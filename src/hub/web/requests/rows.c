@@ -41,9 +41,14 @@ void request_rows_record(struct turn *turn, const struct request_reader *reader,
 
 const char *request_row_say_urgency(enum lang lang, enum request_urgency urgency)
 {
-    return text_get(lang, urgency == URGENCY_URGENT ? MSG_REQUESTS_URGENT
-                          : urgency == URGENCY_SOON ? MSG_REQUESTS_SOON
-                                                    : MSG_REQUESTS_USUAL);
+    switch (urgency) {
+    case URGENCY_URGENT:
+        return text_get(lang, MSG_REQUESTS_URGENT);
+    case URGENCY_SOON:
+        return text_get(lang, MSG_REQUESTS_SOON);
+    default:
+        return text_get(lang, MSG_REQUESTS_USUAL);
+    }
 }
 
 static const char *say_duration(struct arena *arena, enum lang lang, instant seconds)
@@ -82,9 +87,13 @@ const char *request_row_say_rating(struct arena *arena, enum lang lang,
     if (word == NULL) {
         return "";
     }
-    return summary->needs_call_back   ? text_fmt(arena, lang, MSG_REQUESTS_RATING_TO_CALL, word)
-           : summary->was_called_back ? text_fmt(arena, lang, MSG_REQUESTS_RATING_CALLED, word)
-                                      : word;
+    if (summary->needs_call_back) {
+        return text_fmt(arena, lang, MSG_REQUESTS_RATING_TO_CALL, word);
+    }
+    if (summary->was_called_back) {
+        return text_fmt(arena, lang, MSG_REQUESTS_RATING_CALLED, word);
+    }
+    return word;
 }
 
 static bool needs_year(const struct html *html, instant at)
@@ -163,14 +172,15 @@ struct markup request_row_format_link(struct html *html, const struct request_su
 
 struct markup request_row_format_urgency(struct html *html, const struct request_summary *summary)
 {
-    bool is_usual = summary->urgency == URGENCY_USUAL, is_red = summary->urgency == URGENCY_URGENT;
-    return html_format(html, "<span class=\"mark %s\">%s%s</span>",
-                       is_usual ? "usual"
-                       : is_red ? "red"
-                                : "yellow",
-                       markup_icon(html, is_usual ? NULL
-                                         : is_red ? "mark-red"
-                                                  : "mark-yellow"),
+    const char *tone = "yellow", *icon = "mark-yellow";
+    if (summary->urgency == URGENCY_USUAL) {
+        tone = "usual";
+        icon = NULL;
+    } else if (summary->urgency == URGENCY_URGENT) {
+        tone = "red";
+        icon = "mark-red";
+    }
+    return html_format(html, "<span class=\"mark %s\">%s%s</span>", tone, markup_icon(html, icon),
                        request_row_say_urgency(html->lang, summary->urgency));
 }
 
@@ -200,11 +210,13 @@ struct markup request_row_format_handler(struct html *html, const struct request
 {
     const char *state = say_state(html, summary);
     struct markup handler = html_some(html, "%s ", name_handlers(html, summary));
-    return summary->status.state == REQUEST_FILED
-               ? html_format(html, "%s<span class=\"tag yellow\">%s</span>", handler, state)
-           : summary->status.state != REQUEST_CONFIRMED
-               ? html_format(html, "%s<small>%s</small>", handler, state)
-               : handler;
+    if (summary->status.state == REQUEST_FILED) {
+        return html_format(html, "%s<span class=\"tag yellow\">%s</span>", handler, state);
+    }
+    if (summary->status.state != REQUEST_CONFIRMED) {
+        return html_format(html, "%s<small>%s</small>", handler, state);
+    }
+    return handler;
 }
 
 bool request_row_is_pressing(const struct request_summary *summary, instant now)

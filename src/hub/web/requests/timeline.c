@@ -69,19 +69,31 @@ static const char *name_actor(enum lang lang, const struct request_step *step, e
     return name[0] != '\0' || actor == BY_NOBODY ? name : text_get(lang, MSG_REQUESTS_STAFF);
 }
 
+static const char *choose_step_word(const struct request_step *step)
+{
+    bool is_given_back = str_equal(step->kind, "transfer") && step->to[0] == '\0';
+    bool is_passed_call = str_equal(step->kind, "call_back") && step->to[0] != '\0';
+    if (is_passed_call) {
+        return "call_back_passed";
+    }
+    if (is_given_back) {
+        return "give_back";
+    }
+    if (step->is_referral) {
+        return "refer";
+    }
+    if (step->confirmed_at != 0) {
+        return "job_confirm";
+    }
+    return step->kind;
+}
+
 /* Returns the label of a step in a request's history. A kind of step that has no text in
  * "requests_step" is looked up in the other tables of event names, and failing that is shown by
  * its raw name. */
 static const char *say_step(enum lang lang, const struct request_step *step)
 {
-    bool is_given_back = str_equal(step->kind, "transfer") && step->to[0] == '\0';
-    bool is_passed_call = str_equal(step->kind, "call_back") && step->to[0] != '\0';
-    const char *words = text_word(lang, "requests_step",
-                                  is_passed_call            ? "call_back_passed"
-                                  : is_given_back           ? "give_back"
-                                  : step->is_referral       ? "refer"
-                                  : step->confirmed_at != 0 ? "job_confirm"
-                                                            : step->kind);
+    const char *words = text_word(lang, "requests_step", choose_step_word(step));
     words = words != NULL ? words : text_word(lang, "counter_event", step->kind);
     words = words != NULL ? words : text_word(lang, "told_step", step->kind);
     words = words != NULL ? words : text_word(lang, "event", step->kind);
@@ -151,15 +163,23 @@ static struct markup format_note(struct html *html, const struct request_step *s
                        request_view_format_audience(html, false), words);
 }
 
+static struct markup format_said(struct html *html, const struct request_step *step,
+                                 struct step_look look)
+{
+    const char *words = request_words_say(html->lang, step->words);
+    if (step->words.text.state != TYPED_READ) {
+        return html_some(html, "<p class=\"said muted\">%s</p>", words);
+    }
+    if (look.actor == BY_STAFF_MEMBER && !str_starts(step->kind, JOB_EVENT_START)) {
+        return html_some(html, "<p class=\"said typed\">%s</p>", words);
+    }
+    return html_some(html, "<p class=\"said theirs typed\">%s</p>", words);
+}
+
 static void put_step(struct html *html, const struct request_step *step)
 {
     struct step_look look = find_look(step->kind);
-    const char *words = request_words_say(html->lang, step->words);
-    struct markup said = step->words.text.state != TYPED_READ
-                             ? html_some(html, "<p class=\"said muted\">%s</p>", words)
-                         : look.actor == BY_STAFF_MEMBER && !str_starts(step->kind, JOB_EVENT_START)
-                             ? html_some(html, "<p class=\"said typed\">%s</p>", words)
-                             : html_some(html, "<p class=\"said theirs typed\">%s</p>", words);
+    struct markup said = format_said(html, step, look);
     html_write(html, "<li>%s<p>%s</p><time>%s</time>%s%s%s</li>\n", markup_icon(html, look.icon),
                format_sentence(html, step, look.actor),
                request_row_say_time(html, step->confirmed_at != 0 ? step->confirmed_at : step->at),
