@@ -48,24 +48,39 @@ static void submit(struct counter_job *job, struct store *store)
     if (job->status != OK) {
         return;
     }
-    job->status =
-        job->kind == OP_LEND || job->kind == OP_RETURN || job->kind == OP_HAND_OUT
-            ? stead_submit(store, env, job->kind, &job->op, jot->ticket, job->said.data,
-                           jot->box != NULL ? &jot->envelope : NULL, &job->verdict)
-            : desk_submit(store, env, job->kind, &job->op, job->said.data, NULL, &job->verdict);
+    if (job->kind == OP_LEND || job->kind == OP_RETURN || job->kind == OP_HAND_OUT) {
+        job->status = stead_submit(store, env, job->kind, &job->op, jot->ticket, job->said.data,
+                                   jot->box != NULL ? &jot->envelope : NULL, &job->verdict);
+    } else {
+        job->status =
+            desk_submit(store, env, job->kind, &job->op, job->said.data, NULL, &job->verdict);
+    }
+}
+
+static const char *write_outcome_query(const struct counter_job *job, bool is_stored,
+                                       struct arena *arena)
+{
+    char id[2 * OP_ID_SIZE + 1];
+    hex_encode(job->op.bytes, sizeof job->op.bytes, id);
+    if (!is_stored || job->status != OK) {
+        return "refused=failed";
+    }
+    if (job->kind == OP_HAND_OUT || job->kind == OP_HAND_OUT_UNDO) {
+        return arena_printf(arena, "given=%s", id);
+    }
+    if (job->verdict.code == VERDICT_ACCEPTED) {
+        return arena_printf(arena, "done=%s", id);
+    }
+    if (job->kind == OP_LOAN_UNDO) {
+        return "refused=undo";
+    }
+    return "refused=changed";
 }
 
 static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
                    struct counter_answer *answer)
 {
-    char id[2 * OP_ID_SIZE + 1];
-    hex_encode(job->op.bytes, sizeof job->op.bytes, id);
-    const char *query = !is_stored || job->status != OK ? "refused=failed"
-                        : job->kind == OP_HAND_OUT || job->kind == OP_HAND_OUT_UNDO
-                            ? arena_printf(arena, "given=%s", id)
-                        : job->verdict.code == VERDICT_ACCEPTED ? arena_printf(arena, "done=%s", id)
-                        : job->kind == OP_LOAN_UNDO             ? "refused=undo"
-                                                                : "refused=changed";
+    const char *query = write_outcome_query(job, is_stored, arena);
     counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s",
                                           counter_add_query(arena, job->onward, query)));
 }
@@ -366,16 +381,38 @@ enum counter_next lending_take_form(struct turn *turn)
     if (str_equal(move, "back") || str_equal(move, "broken") || str_equal(move, "lost")) {
         return take_return(&place, move);
     }
-    return str_equal(move, "scan")        ? take_scan(&place)
-           : str_equal(move, "lend")      ? take_loan(&place, false)
-           : str_equal(move, "look")      ? take_loan(&place, true)
-           : str_equal(move, "extend")    ? take_about_loan(&place, OP_LOAN_EXTEND)
-           : str_equal(move, "forgive")   ? take_about_loan(&place, OP_FORGIVE)
-           : str_equal(move, "undo")      ? take_undo(&place, OP_LOAN_UNDO)
-           : str_equal(move, "give")      ? take_hand_out(&place)
-           : str_equal(move, "take_back") ? take_undo(&place, OP_HAND_OUT_UNDO)
-           : str_equal(move, "name")      ? take_naming(&place)
-           : str_equal(move, "count")     ? take_count(&place)
-           : str_equal(move, "fetch")     ? take_fetch(&place)
-                                          : refuse(&place, "", "changed");
+    if (str_equal(move, "scan")) {
+        return take_scan(&place);
+    }
+    if (str_equal(move, "lend")) {
+        return take_loan(&place, false);
+    }
+    if (str_equal(move, "look")) {
+        return take_loan(&place, true);
+    }
+    if (str_equal(move, "extend")) {
+        return take_about_loan(&place, OP_LOAN_EXTEND);
+    }
+    if (str_equal(move, "forgive")) {
+        return take_about_loan(&place, OP_FORGIVE);
+    }
+    if (str_equal(move, "undo")) {
+        return take_undo(&place, OP_LOAN_UNDO);
+    }
+    if (str_equal(move, "give")) {
+        return take_hand_out(&place);
+    }
+    if (str_equal(move, "take_back")) {
+        return take_undo(&place, OP_HAND_OUT_UNDO);
+    }
+    if (str_equal(move, "name")) {
+        return take_naming(&place);
+    }
+    if (str_equal(move, "count")) {
+        return take_count(&place);
+    }
+    if (str_equal(move, "fetch")) {
+        return take_fetch(&place);
+    }
+    return refuse(&place, "", "changed");
 }

@@ -56,10 +56,15 @@ bool lending_find_item(const struct lending_place *place, const char *code, cons
         return false;
     }
     const struct lendable *own = catalogue_find_scanned(place->catalogue, station, code);
-    group = loan_list_find_code(store, code, &out->loan) ? out->loan.group
-            : own != NULL                                ? own->article.group
-            : stock_find(store, code, &other)            ? other.group
-                                                         : "";
+    if (loan_list_find_code(store, code, &out->loan)) {
+        group = out->loan.group;
+    } else if (own != NULL) {
+        group = own->article.group;
+    } else if (stock_find(store, code, &other)) {
+        group = other.group;
+    } else {
+        group = "";
+    }
     (void)str_copy(out->group, sizeof out->group, group);
     (void)str_copy(out->code, sizeof out->code, code);
     out->lendable = catalogue_find_group(place->catalogue, station, out->group);
@@ -195,11 +200,14 @@ static void put_numbers(struct lending_place *place, const struct article *artic
         struct code code = label_make_code(article->group, mark, number);
         struct loan_item state = loan_item_read(html->store, article->group, code.body);
         const char *lies_at = away_find(html->store, code.body, html->arena).lies_at;
-        const char *remark = state.is_out      ? html_say(html, MSG_SHELF_TAG_OUT)
-                             : state.is_broken ? html_say(html, MSG_SHELF_TAG_BROKEN)
-                             : !catalogue_is_for(lies_at, article->station)
-                                 ? html_say(html, MSG_SHELF_TAG_AWAY)
-                                 : NULL;
+        const char *remark = NULL;
+        if (state.is_out) {
+            remark = html_say(html, MSG_SHELF_TAG_OUT);
+        } else if (state.is_broken) {
+            remark = html_say(html, MSG_SHELF_TAG_BROKEN);
+        } else if (!catalogue_is_for(lies_at, article->station)) {
+            remark = html_say(html, MSG_SHELF_TAG_AWAY);
+        }
         html_button(html, (struct web_button){
                               html_say(html, MSG_LOAN_DESK_NUMBER, number), .classes = "little",
                               .href = lending_href(place, "",
@@ -211,6 +219,38 @@ static void put_numbers(struct lending_place *place, const struct article *artic
 
 /* ---- the card ---- */
 
+static enum msg choose_state(const struct lending_item *item)
+{
+    bool is_out = item->loan.op != 0;
+    if (item->loan.is_lost) {
+        return MSG_SHELF_TAG_LOST;
+    }
+    if (is_out) {
+        return MSG_SHELF_TAG_OUT;
+    }
+    if (item->is_broken) {
+        return MSG_SHELF_TAG_BROKEN;
+    }
+    if (item->lies_elsewhere) {
+        return MSG_SHELF_TAG_AWAY;
+    }
+    if (item->lendable == NULL) {
+        return MSG_LOAN_DESK_NOT_OURS;
+    }
+    return MSG_LOAN_DESK_FREE;
+}
+
+static const char *choose_tone(enum msg state)
+{
+    if (state == MSG_LOAN_DESK_FREE) {
+        return "green";
+    }
+    if (state == MSG_SHELF_TAG_OUT) {
+        return "blue";
+    }
+    return "yellow";
+}
+
 static struct markup describe_state(struct lending_place *place, const struct lending_item *item)
 {
     struct html *html = &place->html;
@@ -220,17 +260,8 @@ static struct markup describe_state(struct lending_place *place, const struct le
         return html_format(html, "<span class=\"tag\">%s</span>",
                            html_say(html, MSG_LOAN_DESK_HERE_N, left));
     }
-    bool is_out = item->loan.op != 0;
-    enum msg state = item->loan.is_lost     ? MSG_SHELF_TAG_LOST
-                     : is_out               ? MSG_SHELF_TAG_OUT
-                     : item->is_broken      ? MSG_SHELF_TAG_BROKEN
-                     : item->lies_elsewhere ? MSG_SHELF_TAG_AWAY
-                     : article == NULL      ? MSG_LOAN_DESK_NOT_OURS
-                                            : MSG_LOAN_DESK_FREE;
-    return html_format(html, "<span class=\"tag %s\">%s</span>",
-                       state == MSG_LOAN_DESK_FREE  ? "green"
-                       : state == MSG_SHELF_TAG_OUT ? "blue"
-                                                    : "yellow",
+    enum msg state = choose_state(item);
+    return html_format(html, "<span class=\"tag %s\">%s</span>", choose_tone(state),
                        html_say(html, state));
 }
 

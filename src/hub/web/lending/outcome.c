@@ -6,6 +6,23 @@
 #include "features/lending/shelf_text.h"
 #include "hub/web/lending/parts.h"
 
+static enum msg choose_return_sentence(const struct desk_act *act)
+{
+    if (act->said.act == THING_LOST) {
+        return MSG_LOAN_DESK_DID_LOSE;
+    }
+    if (act->said.act == THING_BROKEN) {
+        return MSG_LOAN_DESK_DID_BREAK;
+    }
+    if (act->verdict.limit > 0) {
+        return MSG_LOAN_DESK_DID_ARRIVE;
+    }
+    if (act->ticket[0] == '\0') {
+        return MSG_LOAN_DESK_DID_MEND;
+    }
+    return MSG_LOAN_DESK_DID_RETURN;
+}
+
 static enum msg choose_sentence(const struct desk_act *act)
 {
     switch (act->kind) {
@@ -20,11 +37,7 @@ static enum msg choose_sentence(const struct desk_act *act)
     case OP_MOVE:
         return MSG_LOAN_DESK_DID_ARRIVE;
     default:
-        return act->said.act == THING_LOST     ? MSG_LOAN_DESK_DID_LOSE
-               : act->said.act == THING_BROKEN ? MSG_LOAN_DESK_DID_BREAK
-               : act->verdict.limit > 0        ? MSG_LOAN_DESK_DID_ARRIVE
-               : act->ticket[0] == '\0'        ? MSG_LOAN_DESK_DID_MEND
-                                               : MSG_LOAN_DESK_DID_RETURN;
+        return choose_return_sentence(act);
     }
 }
 

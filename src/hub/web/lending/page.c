@@ -128,15 +128,26 @@ static void put_scan(struct lending_place *place, const struct lending_item *ite
 
 /* ---- the lists ---- */
 
+static const char *choose_count_classes(const struct lists *lists, int view)
+{
+    if (lists->items[view] == 0) {
+        return "tag";
+    }
+    if (view == VIEW_LATE) {
+        return "tag red";
+    }
+    if (view == VIEW_WRONG) {
+        return "tag yellow";
+    }
+    return "tag";
+}
+
 static void put_tabs(struct lending_place *place, const struct lists *lists)
 {
     struct html *html = &place->html;
     html_write(html, "<nav class=\"tabs\" aria-label=\"%s\">", html_say(html, MSG_LOAN_DESK_LISTS));
     for (int i = 0; i < VIEW_COUNT; i++) {
-        const char *classes = lists->items[i] == 0 ? "tag"
-                              : i == VIEW_LATE     ? "tag red"
-                              : i == VIEW_WRONG    ? "tag yellow"
-                                                   : "tag";
+        const char *classes = choose_count_classes(lists, i);
         html_write(html, "<a href=\"%s\"%a>%s<span class=\"%s\">%d</span></a>",
                    lending_href(place, "", arena_printf(html->arena, "view=%s", view_words[i])),
                    html_attribute(html, "aria-current", i == (int)lists->view ? "true" : NULL),

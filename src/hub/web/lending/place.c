@@ -74,10 +74,14 @@ const char *lending_name(const struct lending_place *place, const char *group, c
     const char *name = text_in(
         loan_list_name_group(turn->store, place->station->id, group, turn->arena), turn->lang);
     int32_t number = label_read_number(group, code);
-    return number > 0        ? text_fmt(turn->arena, turn->lang, MSG_LOAN_DESK_NUMBERED, name,
-                                        text_number(turn->arena, number))
-           : code[0] != '\0' ? arena_printf(turn->arena, "%s %s", name, code)
-                             : name;
+    if (number > 0) {
+        return text_fmt(turn->arena, turn->lang, MSG_LOAN_DESK_NUMBERED, name,
+                        text_number(turn->arena, number));
+    }
+    if (code[0] != '\0') {
+        return arena_printf(turn->arena, "%s %s", name, code);
+    }
+    return name;
 }
 
 struct markup lending_link_item(struct lending_place *place, const char *group, const char *code,
@@ -153,6 +157,17 @@ const char *lending_look_up(struct lending_place *place, const char *phone, size
     return *n > 0 ? text_join(call.arena, call.lang, names, *n) : "";
 }
 
+static const char *say_lateness(const struct html *html, int64_t late_s)
+{
+    if (late_s >= DAY_S) {
+        return html_say(html, MSG_LOAN_DESK_LATE_DAYS, late_s / DAY_S);
+    }
+    if (late_s >= HOUR_S) {
+        return html_say(html, MSG_LOAN_DESK_LATE_HOURS, late_s / HOUR_S);
+    }
+    return html_say(html, MSG_SHELF_TAG_LATE);
+}
+
 struct markup lending_describe_due(struct lending_place *place, const struct loan_row *loan)
 {
     struct html *html = &place->html;
@@ -163,11 +178,7 @@ struct markup lending_describe_due(struct lending_place *place, const struct loa
                            (is_day ? text_day_near : text_moment)(html->arena, html->lang,
                                                                   loan->due_at, place->now));
     }
-    return html_format(html, "<b class=\"red whole\">%s</b>",
-                       late_s >= DAY_S ? html_say(html, MSG_LOAN_DESK_LATE_DAYS, late_s / DAY_S)
-                       : late_s >= HOUR_S
-                           ? html_say(html, MSG_LOAN_DESK_LATE_HOURS, late_s / HOUR_S)
-                           : html_say(html, MSG_SHELF_TAG_LATE));
+    return html_format(html, "<b class=\"red whole\">%s</b>", say_lateness(html, late_s));
 }
 
 /* ---- moves ---- */

@@ -30,10 +30,16 @@ static const char *say_outlook(struct lending_place *place, const struct supply 
     }
     int64_t given = loan_list_estimate_week(html->store, &supply->article, place->now);
     int64_t days = given > 0 ? (int64_t)left * SHELF_DAYS / given : 0;
-    return left < supply->terms.each ? html_say(html, MSG_LOAN_DESK_ALL_GIVEN)
-           : given <= 0              ? NULL
-           : days > LONG_DAYS        ? html_say(html, MSG_LOAN_DESK_LASTS_LONG)
-                                     : html_say(html, MSG_LOAN_DESK_LASTS, days > 0 ? days : 1);
+    if (left < supply->terms.each) {
+        return html_say(html, MSG_LOAN_DESK_ALL_GIVEN);
+    }
+    if (given <= 0) {
+        return NULL;
+    }
+    if (days > LONG_DAYS) {
+        return html_say(html, MSG_LOAN_DESK_LASTS_LONG);
+    }
+    return html_say(html, MSG_LOAN_DESK_LASTS, days > 0 ? days : 1);
 }
 
 /* A count may have found more items than the content states. */
@@ -50,6 +56,36 @@ static int64_t count_owned(const struct shelf *shelf, const struct article *arti
     return n > article->count ? n : article->count;
 }
 
+static int32_t measure_percent(int32_t left, int64_t total)
+{
+    if (left <= 0) {
+        return 0;
+    }
+    if (left >= total) {
+        return PERCENT;
+    }
+    return (int32_t)((int64_t)left * PERCENT / total);
+}
+
+static const char *say_remark(struct lending_place *place, const struct supply *supply,
+                              const struct shelf_row *shortage, int32_t left)
+{
+    struct html *html = &place->html;
+    if (left < 0) {
+        return html_say(html, MSG_SHELF_TAG_COUNT);
+    }
+    if (supply != NULL) {
+        return say_outlook(place, supply, left);
+    }
+    if (shortage == NULL) {
+        return NULL;
+    }
+    if (left == 0) {
+        return html_say(html, MSG_LEND_NONE);
+    }
+    return html_say(html, MSG_LOAN_DESK_LOW);
+}
+
 static void put_level(struct lending_place *place, const struct shelf *shelf,
                       const struct article *article, const struct supply *supply)
 {
@@ -57,17 +93,12 @@ static void put_level(struct lending_place *place, const struct shelf *shelf,
     const struct shelf_row *shortage = find_shortage(shelf, article->group);
     int32_t left = stock_left(html->store, article->station, article->group, article->count);
     int64_t total = count_owned(shelf, article, left);
-    int32_t share = left <= 0       ? 0
-                    : left >= total ? PERCENT
-                                    : (int32_t)((int64_t)left * PERCENT / total);
-    const char *remark = left < 0           ? html_say(html, MSG_SHELF_TAG_COUNT)
-                         : supply != NULL   ? say_outlook(place, supply, left)
-                         : shortage == NULL ? NULL
-                         : left == 0        ? html_say(html, MSG_LEND_NONE)
-                                            : html_say(html, MSG_LOAN_DESK_LOW);
-    const char *unit = html->lang == LANG_EN      ? ""
-                       : article->unit[0] != '\0' ? article->unit
-                                                  : html_say(html, MSG_LEND_UNIT);
+    int32_t share = measure_percent(left, total);
+    const char *remark = say_remark(place, supply, shortage, left);
+    const char *unit = "";
+    if (html->lang != LANG_EN) {
+        unit = article->unit[0] != '\0' ? article->unit : html_say(html, MSG_LEND_UNIT);
+    }
     const char *href =
         lending_href(place, "", arena_printf(html->arena, "group=%s", article->group));
     bool is_given =

@@ -67,15 +67,25 @@ void lending_make_hand_out(const struct lending_place *place, const struct suppl
     }
 }
 
+static const char *say_refusal(const struct html *html, const struct verdict *verdict,
+                               const char *name)
+{
+    switch (verdict->reason) {
+    case REASON_QUOTA:
+        return html_say(html, MSG_DESK_SUPPLY_HAS_HAD, name,
+                        text_day(html->arena, html->lang, verdict->until));
+    case REASON_OUT_OF_STOCK:
+        return html_say(html, MSG_DESK_SUPPLY_NONE_LEFT, name);
+    case REASON_CLOSED:
+        return html_say(html, MSG_DESK_SUPPLY_OFF_SEASON, name);
+    default:
+        return html_say(html, MSG_LOAN_DESK_CHANGED);
+    }
+}
+
 static void put_refusal(struct html *html, const struct verdict *verdict, const char *name)
 {
-    const char *why =
-        verdict->reason == REASON_QUOTA
-            ? html_say(html, MSG_DESK_SUPPLY_HAS_HAD, name,
-                       text_day(html->arena, html->lang, verdict->until))
-        : verdict->reason == REASON_OUT_OF_STOCK ? html_say(html, MSG_DESK_SUPPLY_NONE_LEFT, name)
-        : verdict->reason == REASON_CLOSED       ? html_say(html, MSG_DESK_SUPPLY_OFF_SEASON, name)
-                                                 : html_say(html, MSG_LOAN_DESK_CHANGED);
+    const char *why = say_refusal(html, verdict, name);
     html_write(html, "<div class=\"body\" id=\"outcome\">");
     html_outcome(html, "bad", why);
     html_write(html, "</div>\n");
