@@ -40,10 +40,13 @@ static void put_state(struct turn *turn, struct buf *out)
         make_id(turn, turn->rest, &id) && query_op_verdict(turn->store, &id, &verdict, &is_final);
     bool is_accepted = is_known && verdict.code == VERDICT_ACCEPTED;
     counter_make_token(turn, token);
-    buf_printf(out, "{\"state\":\"%s\"",
-               is_accepted ? "accepted"
-               : is_known  ? "refused"
-                           : "unknown");
+    const char *state = "unknown";
+    if (is_accepted) {
+        state = "accepted";
+    } else if (is_known) {
+        state = "refused";
+    }
+    buf_printf(out, "{\"state\":\"%s\"", state);
     put_text(out, "member", turn->member.id);
     put_text(out, "token", token);
     if (is_known && !is_accepted) {

@@ -290,9 +290,13 @@ static enum counter_next take(struct turn *turn, enum account_action action,
 {
     struct member *wanted = &form->wanted;
     struct account_change change = {action, &turn->member, wanted};
-    form->refusal = !read_fields(turn, turn->request->form, form) ? ADMIN_TOO_MANY_GRIDS
-                    : !form->has_role                             ? ADMIN_NO_ROLE
-                                      : account_check(turn->store, &change);
+    if (!read_fields(turn, turn->request->form, form)) {
+        form->refusal = ADMIN_TOO_MANY_GRIDS;
+    } else if (!form->has_role) {
+        form->refusal = ADMIN_NO_ROLE;
+    } else {
+        form->refusal = account_check(turn->store, &change);
+    }
     if (form->refusal == ADMIN_NO_RIGHT) {
         counter_refuse(turn, 403, MSG_ADMIN_REFUSAL_NO_RIGHT);
         return COUNTER_ANSWERS;

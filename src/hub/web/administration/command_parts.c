@@ -30,9 +30,12 @@ enum remote_kind admin_choose_pause_command(struct store *store, const struct ki
 
 struct markup admin_markup_command_state(struct html *html, const struct remote_command *command)
 {
-    const char *tone = command->state == REMOTE_DONE          ? "green"
-                       : remote_state_is_open(command->state) ? "waits"
-                                                              : "failed";
+    const char *tone = "failed";
+    if (command->state == REMOTE_DONE) {
+        tone = "green";
+    } else if (remote_state_is_open(command->state)) {
+        tone = "waits";
+    }
     return html_format(html, "<span class=\"outcome %s\">%s</span>", tone,
                        html_say_word(html, "remote_state", remote_state_name(command->state)));
 }

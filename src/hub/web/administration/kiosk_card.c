@@ -16,14 +16,22 @@ static bool is_in_contact(const struct html *html, const struct kiosk_health *ki
     return html->now - kiosk->status.last_contact < KIOSK_IN_CONTACT_S;
 }
 
-static void put_facts(struct html *html, const struct kiosk_health *kiosk)
+static const char *say_last_contact(struct html *html, const struct kiosk_health *kiosk)
 {
     instant heard_at = kiosk->status.last_contact;
+    if (is_in_contact(html, kiosk)) {
+        return html_say(html, MSG_ADMIN_CONTACT_RECENT);
+    }
+    if (heard_at != 0) {
+        return text_moment(html->arena, html->lang, heard_at, html->now);
+    }
+    return html_say(html, MSG_ADMIN_USED_UNKNOWN);
+}
+
+static void put_facts(struct html *html, const struct kiosk_health *kiosk)
+{
     html_write(html, "<dl class=\"facts\">");
-    html_fact(html, html_say(html, MSG_ADMIN_CONTACT),
-              is_in_contact(html, kiosk) ? html_say(html, MSG_ADMIN_CONTACT_RECENT)
-              : heard_at != 0            ? text_moment(html->arena, html->lang, heard_at, html->now)
-                                         : html_say(html, MSG_ADMIN_USED_UNKNOWN));
+    html_fact(html, html_say(html, MSG_ADMIN_CONTACT), say_last_contact(html, kiosk));
     if (kiosk->has_vitals) {
         const char *word = arena_printf(html->arena, "printer_%s", kiosk->vitals.printer);
         html_fact(html, html_say(html, MSG_MACHINE_PRINTER),

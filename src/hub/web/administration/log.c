@@ -361,11 +361,15 @@ static void put_entry(const struct turn *turn, struct html *html, const struct a
 {
     struct remote_command command;
     bool is_command = entry->about == AUDIT_KIOSK && remote_find(turn->store, entry->op, &command);
-    const char *did =
-        is_command          ? html_say(html, MSG_REMOTE_DID,
-                                       html_say_word(html, "remote_kind", remote_kind_name(command.kind)))
-        : entry->is_refused ? html_say(html, MSG_LOOKS_TRIED)
-                            : html_say_word(html, "admin_did", entry->kind);
+    const char *did;
+    if (is_command) {
+        did = html_say(html, MSG_REMOTE_DID,
+                       html_say_word(html, "remote_kind", remote_kind_name(command.kind)));
+    } else if (entry->is_refused) {
+        did = html_say(html, MSG_LOOKS_TRIED);
+    } else {
+        did = html_say_word(html, "admin_did", entry->kind);
+    }
     struct markup refused = html_some(html, "<span class=\"tag red\">%s</span> ",
                                       entry->is_refused ? html_say(html, MSG_LOOKS_REFUSED) : NULL);
     struct markup state = is_command ? admin_markup_command_state(html, &command) : MARKUP("");

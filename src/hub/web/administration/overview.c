@@ -86,10 +86,11 @@ static struct markup markup_charge(const struct turn *turn, struct html *html,
               : html_format(html, "<span class=\"muted\">%s</span>",
                             html_say(html, MSG_ADMIN_NO_GRID));
     bool may = member_may_publish(account);
-    return may == member_may_publish(&(struct member){.role = account->role})
-               ? charge
-               : html_format(html, "%s <span class=\"tag\">%s</span>", charge,
-                             html_say(html, may ? MSG_ADMIN_EDITS : MSG_ADMIN_EDITS_NOT));
+    if (may == member_may_publish(&(struct member){.role = account->role})) {
+        return charge;
+    }
+    return html_format(html, "%s <span class=\"tag\">%s</span>", charge,
+                       html_say(html, may ? MSG_ADMIN_EDITS : MSG_ADMIN_EDITS_NOT));
 }
 
 static struct markup markup_use(const struct turn *turn, struct html *html,

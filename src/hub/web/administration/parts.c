@@ -27,9 +27,13 @@ const char *admin_station_name(const struct turn *turn, const char *id)
     const struct catalogue *catalogue = store_catalogue(turn->store);
     const struct station *station =
         catalogue != NULL ? catalogue_find_station(catalogue, id) : NULL;
-    return station != NULL ? text_in(station->name, turn->lang)
-           : id[0] != '\0' ? id
-                           : text_get(turn->lang, MSG_ADMIN_ALL_STATIONS);
+    if (station != NULL) {
+        return text_in(station->name, turn->lang);
+    }
+    if (id[0] != '\0') {
+        return id;
+    }
+    return text_get(turn->lang, MSG_ADMIN_ALL_STATIONS);
 }
 
 const char *admin_link(const struct turn *turn, const char *path, const char *station)
@@ -96,10 +100,16 @@ bool admin_require_kiosk(struct turn *turn, struct kiosk_row *out)
 const char *admin_name_member(const struct turn *turn, const char *id)
 {
     struct member member;
-    return member_find_any(turn->store, id, &member) ? arena_strdup(turn->arena, member.name)
-           : id[0] == '\0'                           ? text_get(turn->lang, MSG_ADMIN_LOG_OPERATOR)
-           : str_equal(id, "hub")                    ? text_get(turn->lang, MSG_ADMIN_LOG_HUB)
-                                                     : id;
+    if (member_find_any(turn->store, id, &member)) {
+        return arena_strdup(turn->arena, member.name);
+    }
+    if (id[0] == '\0') {
+        return text_get(turn->lang, MSG_ADMIN_LOG_OPERATOR);
+    }
+    if (str_equal(id, "hub")) {
+        return text_get(turn->lang, MSG_ADMIN_LOG_HUB);
+    }
+    return id;
 }
 
 /* ---- HTML ---- */
@@ -273,13 +283,25 @@ const char *admin_find_kept_form(const struct turn *turn)
     return fields[0] != '\0' ? fields : NULL;
 }
 
+/* Returns the word for why the job failed, or NULL. */
+static const char *find_failure(const struct counter_job *job, bool is_stored)
+{
+    if (job->status == ERR_AUTH) {
+        return "wrong_badge";
+    }
+    if (!is_stored || job->status != OK) {
+        return "busy";
+    }
+    if (job->admin.refusal != ADMIN_ALLOWED) {
+        return admin_refusal_word(job->admin.refusal);
+    }
+    return NULL;
+}
+
 bool admin_answer_job(const struct counter_job *job, bool is_stored, struct arena *arena,
                       struct counter_answer *answer)
 {
-    const char *why = job->status == ERR_AUTH               ? "wrong_badge"
-                      : !is_stored || job->status != OK     ? "busy"
-                      : job->admin.refusal != ADMIN_ALLOWED ? admin_refusal_word(job->admin.refusal)
-                                                            : NULL;
+    const char *why = find_failure(job, is_stored);
     const char *link =
         why == NULL ? job->onward
                     : counter_add_query(arena, job->link, arena_printf(arena, "why=%s", why));

@@ -32,6 +32,17 @@ static enum msg find_extent(enum member_role role, enum right right)
                                                                            : MSG_ADMIN_EXTENT_NONE;
 }
 
+static const char *choose_tone(enum msg extent)
+{
+    if (extent == MSG_ADMIN_EXTENT_ALL) {
+        return "green";
+    }
+    if (extent == MSG_ADMIN_EXTENT_NONE) {
+        return "muted";
+    }
+    return NULL;
+}
+
 enum counter_next admin_show_roles(struct turn *turn)
 {
     struct html html;
@@ -52,9 +63,7 @@ enum counter_next admin_show_roles(struct turn *turn)
         html_write(&html, "<tr><th scope=\"row\">%s</th>", html_say(&html, rows[i].label));
         for (enum member_role role = 0; (int)role < MEMBER_STAFF_ROLES; role++) {
             enum msg extent = find_extent(role, rows[i].right);
-            const char *tone = extent == MSG_ADMIN_EXTENT_ALL    ? "green"
-                               : extent == MSG_ADMIN_EXTENT_NONE ? "muted"
-                                                                 : NULL;
+            const char *tone = choose_tone(extent);
             html_write(&html, "<td%a>%s</td>", html_attribute(&html, "class", tone),
                        html_say(&html, extent));
         }

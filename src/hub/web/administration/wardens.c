@@ -35,13 +35,18 @@ static void put_warden(const struct turn *turn, struct html *html, const struct 
     struct linked_phone phones[LINKED_PHONES_MAX];
     warden_find_charge(turn->store, account, &charge);
     bool has_phone = linked_phone_list(turn->store, account->id, phones) > 0;
+    const char *post;
+    if (charge.estate != NULL) {
+        post = name_building(turn, charge.estate->id, charge.building);
+    } else if (warden_has_left(turn->store, account->id)) {
+        post = html_say(html, MSG_POSTS_LEFT);
+    } else {
+        post = html_say(html, MSG_WARDEN_ADMIN_NO_BUILDING);
+    }
     html_write(
         html,
         "<li data-warden=\"%s\"><span class=\"grow\"><b>%s</b><small>%s · %s%s</small></span>%s",
-        account->id, account->name,
-        charge.estate != NULL ? name_building(turn, charge.estate->id, charge.building)
-        : warden_has_left(turn->store, account->id) ? html_say(html, MSG_POSTS_LEFT)
-                                                    : html_say(html, MSG_WARDEN_ADMIN_NO_BUILDING),
+        account->id, account->name, post,
         html_say(html, MSG_WARDEN_ELDERS_COUNT, charge.elders_len),
         html_some(html, " · %s", has_phone ? NULL : html_say(html, MSG_WARDEN_ADMIN_NO_PHONE)),
         admin_markup_button(html, "little", link_to(turn, "warden", account),

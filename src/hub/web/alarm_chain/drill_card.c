@@ -118,10 +118,14 @@ static void store_move(struct counter_job *job, struct store *store)
     const char *by = job->member.id;
     instant now = job->counter->env->wall(job->counter->env->ctx);
     struct drill_plan plan = {move->station, by, move->id, move->starts_at};
-    enum drill_refusal refusal = str_equal(move->move, "plan") ? drill_plan(store, &plan, now)
-                                 : str_equal(move->move, "take")
-                                     ? drill_take(store, move->id, by, now)
-                                     : drill_call_off(store, move->id, by, now);
+    enum drill_refusal refusal;
+    if (str_equal(move->move, "plan")) {
+        refusal = drill_plan(store, &plan, now);
+    } else if (str_equal(move->move, "take")) {
+        refusal = drill_take(store, move->id, by, now);
+    } else {
+        refusal = drill_call_off(store, move->id, by, now);
+    }
     move->refusal = refusal != DRILL_ALLOWED ? drill_refusal_word(refusal) : NULL;
 }
 

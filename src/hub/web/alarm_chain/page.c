@@ -75,6 +75,17 @@ static const char *find_remedy(const struct turn *turn, const struct chain_link 
     return may ? chain_page_address(turn, path, station) : NULL;
 }
 
+static const char *choose_remedy_classes(const struct chain_link *link, bool is_primary)
+{
+    if (is_primary) {
+        return "primary little act";
+    }
+    if (link->state > CHAIN_GOOD) {
+        return "little act";
+    }
+    return "plain little act";
+}
+
 static void put_links(const struct turn *turn, struct html *html, const struct alarm_chain *chain,
                       const char *station)
 {
@@ -99,11 +110,9 @@ static void put_links(const struct turn *turn, struct html *html, const struct a
                                 html_say_word(html, "chain_state", looks[link->state].name)),
                    link->finding, html_some(html, "<small>%s</small>", link->detail));
         if (href != NULL) {
-            html_button(html, (struct web_button){link->action, .href = href,
-                                                  .classes = is_primary ? "primary little act"
-                                                             : link->state > CHAIN_GOOD
-                                                                 ? "little act"
-                                                                 : "plain little act"});
+            html_button(html,
+                        (struct web_button){link->action, .href = href,
+                                            .classes = choose_remedy_classes(link, is_primary)});
         }
         html_write(html, "</li>\n");
     }

@@ -39,7 +39,13 @@ static bool open_page(struct turn *turn, const char *encrypted, struct rights_pa
         .call = resident_begin_call(residents_make_desk(turn), station, turn->lang, turn->arena),
         .path = is_resident ? arena_printf(turn->arena, "/rights/%s", person.id) : "/rights",
         .encrypted = is_resident || encrypted == NULL ? "" : encrypted};
-    page->typed = is_resident ? "" : encrypted != NULL ? typed_decrypt(turn, encrypted) : NULL;
+    if (is_resident) {
+        page->typed = "";
+    } else if (encrypted != NULL) {
+        page->typed = typed_decrypt(turn, encrypted);
+    } else {
+        page->typed = NULL;
+    }
     /* A page that refreshes itself needs only its frame, and the search takes long. */
     if (page->typed == NULL || (turn->request->is_by_itself && turn->request->form == NULL)) {
         page->typed = NULL;
@@ -109,11 +115,10 @@ static void erase(struct counter_job *job, struct store *store)
 static void tell_erased(struct counter_job *job, bool is_stored, struct arena *arena,
                         struct counter_answer *answer)
 {
-    const char *link =
-        is_stored && job->status == OK
-            ? counter_add_query(arena, job->draft.data, job->heard.data)
-            : counter_add_query(arena, job->personal.data,
-                                job->status == ERR_CONFLICT ? "why=changed" : "why=failed");
+    const char *why = job->status == ERR_CONFLICT ? "why=changed" : "why=failed";
+    const char *link = is_stored && job->status == OK
+                           ? counter_add_query(arena, job->draft.data, job->heard.data)
+                           : counter_add_query(arena, job->personal.data, why);
     counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s", link));
 }
 
@@ -190,12 +195,22 @@ static const char *take_ticks(struct rights_page *page, bool is_erasure)
         }
     }
     bool is_sure = form_take(form, "sure", value, sizeof value) && value[0] != '\0';
-    return n != count_ticks(form) || (is_erasure && has_changed) ? "changed"
-           : n == 0                                              ? "none"
-           : is_erasure && is_held                               ? "held"
-           : is_erasure && !is_decided                           ? "devices"
-           : is_erasure && !is_sure                              ? "unsure"
-                                                                 : NULL;
+    if (n != count_ticks(form) || (is_erasure && has_changed)) {
+        return "changed";
+    }
+    if (n == 0) {
+        return "none";
+    }
+    if (is_erasure && is_held) {
+        return "held";
+    }
+    if (is_erasure && !is_decided) {
+        return "devices";
+    }
+    if (is_erasure && !is_sure) {
+        return "unsure";
+    }
+    return NULL;
 }
 
 static enum counter_next take_search(struct turn *turn)
@@ -224,7 +239,11 @@ enum counter_next rights_take(struct turn *turn)
     }
     bool is_erasure = str_equal(deed, "erase");
     const char *why = take_ticks(&page, is_erasure);
-    return why != NULL  ? rights_put_page(&page, why)
-           : is_erasure ? begin_erasure(&page)
-                        : begin_copy(&page, str_equal(deed, "file"));
+    if (why != NULL) {
+        return rights_put_page(&page, why);
+    }
+    if (is_erasure) {
+        return begin_erasure(&page);
+    }
+    return begin_copy(&page, str_equal(deed, "file"));
 }

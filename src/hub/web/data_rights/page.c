@@ -27,9 +27,13 @@ const char *rights_name_device(const struct rights_page *page, const struct righ
 
 static enum group find_group(const struct rights_record *record)
 {
-    return record->is_confidential      ? GROUP_SECRET
-           : record->fate > FATE_LEAVES ? GROUP_OPEN
-                                        : GROUP_PLAIN;
+    if (record->is_confidential) {
+        return GROUP_SECRET;
+    }
+    if (record->fate > FATE_LEAVES) {
+        return GROUP_OPEN;
+    }
+    return GROUP_PLAIN;
 }
 
 static size_t count_group(const struct rights_page *page, enum group group)
@@ -61,13 +65,23 @@ static struct markup format_facts(struct html *html, const struct rights_record 
     return html_some(html, "<small>%s</small>", text_join(html->arena, html->lang, parts, n));
 }
 
+static const char *say_doubt(const struct html *html, const struct rights_record *record)
+{
+    switch (record->whose) {
+    case WHOSE_THEIRS:
+        return NULL;
+    case WHOSE_UNSURE:
+        return html_say(html, MSG_RIGHTS_UNSURE);
+    default:
+        return html_say(html, MSG_RIGHTS_OTHERS);
+    }
+}
+
 static void put_record(struct rights_page *page, struct html *html,
                        const struct rights_record *record)
 {
     const char *word = rights_fate_word(record->fate);
-    const char *doubt = record->whose == WHOSE_THEIRS   ? NULL
-                        : record->whose == WHOSE_UNSURE ? html_say(html, MSG_RIGHTS_UNSURE)
-                                                        : html_say(html, MSG_RIGHTS_OTHERS);
+    const char *doubt = say_doubt(html, record);
     bool is_card = record->fate == FATE_ENDED && str_equal(record->kind, "card");
     const char *fate = text_word(html->lang, "rights_fate", is_card ? "card" : word);
     const char *tone = rights_fate_holds(record->fate) ? "red" : "yellow";
@@ -310,15 +324,25 @@ static void put_found(struct rights_page *page, struct html *html)
     describe_reading(page);
 }
 
+static const char *name_subject(const struct rights_page *page)
+{
+    if (page->typed == NULL) {
+        return "";
+    }
+    if (page->subject.phone[0] != '\0') {
+        return text_phone(page->turn->arena, page->subject.phone);
+    }
+    if (page->typed[0] != '\0') {
+        return page->typed;
+    }
+    return page->found.name;
+}
+
 enum counter_next rights_put_page(struct rights_page *page, const char *why)
 {
     struct html html;
     struct turn *turn = page->turn;
-    const char *who = page->typed == NULL ? ""
-                      : page->subject.phone[0] != '\0'
-                          ? text_phone(turn->arena, page->subject.phone)
-                      : page->typed[0] != '\0' ? page->typed
-                                               : page->found.name;
+    const char *who = name_subject(page);
     if (page->typed != NULL && page->encrypted[0] != '\0') {
         turn->query = arena_printf(turn->arena, "?q=%s", page->encrypted);
     }

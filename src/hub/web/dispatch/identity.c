@@ -166,9 +166,13 @@ void identity_find(struct turn *turn)
     }
     int64_t failures = store_failures(turn->store);
     turn->found = session_find(sessions, turn->cookie, &turn->session);
-    turn->why = turn->found == SESSION_IN     ? check_login(turn)
-                : turn->found == SESSION_OVER ? WHY_OVER
-                                              : WHY_NOTHING;
+    if (turn->found == SESSION_IN) {
+        turn->why = check_login(turn);
+    } else if (turn->found == SESSION_OVER) {
+        turn->why = WHY_OVER;
+    } else {
+        turn->why = WHY_NOTHING;
+    }
     if (turn->found == SESSION_IN && turn->why != WHY_NOTHING) {
         if (store_failures(turn->store) == failures) { /* A failed read revokes nothing. */
             session_end(sessions, turn->session);

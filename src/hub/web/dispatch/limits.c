@@ -13,9 +13,13 @@ enum { BAD_REQUEST = 400, ADDRESS_TOO_LONG = 414, TOO_LARGE = 422 };
 static int judge_part(const char *part)
 {
     size_t len = strlen(part);
-    return len > COUNTER_ADDRESS_MAX              ? ADDRESS_TOO_LONG
-           : len > 0 && !utf8_is_valid(part, len) ? BAD_REQUEST
-                                                  : 0;
+    if (len > COUNTER_ADDRESS_MAX) {
+        return ADDRESS_TOO_LONG;
+    }
+    if (len > 0 && !utf8_is_valid(part, len)) {
+        return BAD_REQUEST;
+    }
+    return 0;
 }
 
 /* The status to refuse it with, or 0. */

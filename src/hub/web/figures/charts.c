@@ -38,9 +38,10 @@ static struct scale scale_trend(const struct amount *amounts, enum key_figure ke
         most = amounts[i].n > most ? amounts[i].n : most;
     }
     int64_t low = (least / RATE_STEP_PERMILLE - 1) * RATE_STEP_PERMILLE;
-    return key < KEY_SUMS
-               ? (struct scale){0, most, TREND_BASE, TREND_TOP}
-               : (struct scale){low > 0 ? low : 0, WHOLE_PERMILLE, TREND_BASE, TREND_TOP};
+    if (key < KEY_SUMS) {
+        return (struct scale){0, most, TREND_BASE, TREND_TOP};
+    }
+    return (struct scale){low > 0 ? low : 0, WHOLE_PERMILLE, TREND_BASE, TREND_TOP};
 }
 
 static const char *trend_x(struct html *html, int month)

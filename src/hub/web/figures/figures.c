@@ -177,10 +177,15 @@ static bool read_order(const struct turn *turn, struct paper_order *out, bool *i
         out->months = months_move(months_around(today + LAST_DAYS, A_MONTH), -1);
     }
     bool has_station = catalogue_find_station(catalogue, turn->station) != NULL;
-    out->station = turn->member.station[0] != '\0' ? turn->member.station
-                   : catalogue->stations_len == 1  ? catalogue->stations[0].id
-                   : has_station                   ? turn->station
-                                                   : "";
+    if (turn->member.station[0] != '\0') {
+        out->station = turn->member.station;
+    } else if (catalogue->stations_len == 1) {
+        out->station = catalogue->stations[0].id;
+    } else if (has_station) {
+        out->station = turn->station;
+    } else {
+        out->station = "";
+    }
     return (period == NULL || has_period) &&
            (turn->station[0] == '\0' || str_equal(turn->station, out->station));
 }

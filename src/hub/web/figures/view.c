@@ -24,11 +24,19 @@ const char *figures_number(const struct figures_page *page, const struct key_sum
 
 const char *figures_before_word(const struct figures_page *page)
 {
+    enum lang lang = page->html->lang;
     int length = months_count(page->months);
-    return text_get(page->html->lang, months_is_week(page->months) ? MSG_TREND_WEEK_BEFORE
-                                      : length == A_MONTH          ? MSG_TREND_MONTH_BEFORE
-                                      : length == A_QUARTER        ? MSG_TREND_QUARTER_BEFORE
-                                                                   : MSG_TREND_YEAR_BEFORE);
+    if (months_is_week(page->months)) {
+        return text_get(lang, MSG_TREND_WEEK_BEFORE);
+    }
+    switch (length) {
+    case A_MONTH:
+        return text_get(lang, MSG_TREND_MONTH_BEFORE);
+    case A_QUARTER:
+        return text_get(lang, MSG_TREND_QUARTER_BEFORE);
+    default:
+        return text_get(lang, MSG_TREND_YEAR_BEFORE);
+    }
 }
 
 const char *figures_month_word(const struct figures_page *page, struct months month)

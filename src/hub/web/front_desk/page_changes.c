@@ -20,9 +20,10 @@ static const char *describe(const struct html *html, const struct phone_change *
     case OP_ACCEPT:
         return html_say(html, MSG_PHONE_CHANGE_ACCEPT, date);
     case OP_RENAME:
-        return html_say(html, change->is_number  ? MSG_RENUMBER_CHANGED
-                              : change->is_adult ? MSG_PHONE_CHANGE_NAME
-                                                 : MSG_PHONE_CHANGE_CHILDREN);
+        if (change->is_number) {
+            return html_say(html, MSG_RENUMBER_CHANGED);
+        }
+        return html_say(html, change->is_adult ? MSG_PHONE_CHANGE_NAME : MSG_PHONE_CHANGE_CHILDREN);
     default:
         return html_say(html,
                         change->is_adult ? MSG_PHONE_CHANGE_COLLECTOR : MSG_PHONE_CHANGE_CHILD);

@@ -90,9 +90,12 @@ static void put_field(struct html *html, const struct hours_form *form, int row,
 {
     const struct hours_field *field = &form->days[row][kind];
     const char *name = name_field(html->arena, row, kind);
-    enum msg if_empty = kind != OPENING_OPEN                         ? MSG_HOURS_NOBODY
-                        : opening_has_any(&form->week, OPENING_OPEN) ? MSG_HOURS_SHUT
-                                                                     : MSG_MESSAGES_NOT_SET;
+    enum msg if_empty = MSG_MESSAGES_NOT_SET;
+    if (kind != OPENING_OPEN) {
+        if_empty = MSG_HOURS_NOBODY;
+    } else if (opening_has_any(&form->week, OPENING_OPEN)) {
+        if_empty = MSG_HOURS_SHUT;
+    }
     html_write(html, "<td data-label=\"%s\">", say_kind(html, kind));
     html_write(html,
                "<input type=\"text\" name=\"%s\" value=\"%s\" aria-label=\"%s %s\""

@@ -25,9 +25,13 @@ static const char *say_value(const struct intake *intake, const char *name)
     if (strstr(name, ".h.") != NULL) {
         return "";
     }
-    return estate != NULL   ? text_in(estate->name, call->lang)
-           : option != NULL ? option + strlen(".o.")
-                            : value;
+    if (estate != NULL) {
+        return text_in(estate->name, call->lang);
+    }
+    if (option != NULL) {
+        return option + strlen(".o.");
+    }
+    return value;
 }
 
 void intake_put_stranded(struct intake *intake)

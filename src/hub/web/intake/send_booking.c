@@ -44,6 +44,17 @@ static const char *find_ticket(const struct outside_op *op)
     return op->jot.ticket;
 }
 
+static const char *write_limit_query(struct arena *arena, const struct verdict *verdict)
+{
+    if (verdict->limit > 1) {
+        return arena_printf(arena, "&limit=%d", (int)verdict->limit);
+    }
+    if (verdict->reason == REASON_FULL && verdict->until != 0) {
+        return arena_printf(arena, "&free_s=%d", (int)second_of_instant(verdict->until));
+    }
+    return "";
+}
+
 /* After a refusal the form is shown again from its draft. */
 static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
                    struct counter_answer *answer)
@@ -55,11 +66,7 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
         return;
     }
     if (verdict->code != VERDICT_ACCEPTED && verdict->code != VERDICT_WAITING) {
-        const char *limit =
-            verdict->limit > 1 ? arena_printf(arena, "&limit=%d", (int)verdict->limit)
-            : verdict->reason == REASON_FULL && verdict->until != 0
-                ? arena_printf(arena, "&free_s=%d", (int)second_of_instant(verdict->until))
-                : "";
+        const char *limit = write_limit_query(arena, verdict);
         counter_redirect(answer, arena_printf(arena, COUNTER_ROOT "%s%s&refused=%s", job->onward,
                                               limit, reason_word(verdict->reason)));
         return;

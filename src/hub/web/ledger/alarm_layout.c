@@ -36,7 +36,10 @@ static void put_siren(const struct alarm_view *view, const char *up)
     int64_t minutes = (html->now - alarm->raised_at) / MINUTE_S;
     struct text what = {alarm->what[LANG_ZH], alarm->what[LANG_EN]};
     bool has_door = view->door.place != NULL; /* The place then follows at once. */
-    const char *icon = has_door ? NULL : is_untaken(alarm) ? "bell" : "check";
+    const char *icon = NULL;
+    if (!has_door) {
+        icon = is_untaken(alarm) ? "bell" : "check";
+    }
     const char *title = has_door ? text_in(what, html->lang) : view->ledger.outline.title;
     const char *waits =
         is_untaken(alarm) && minutes > 0 ? html_say(html, MSG_PHONE_ALARM_WAITS, minutes) : NULL;
@@ -67,10 +70,14 @@ static struct studio_view select_parts(const struct alarm_view *view, enum place
         if (is_button || (part->kind == OUTLINE_FACT && view->door.place != NULL)) {
             section = AT_END;
         }
-        enum place place = is_button && part->deed != NULL                  ? AT_BUTTONS
-                           : is_button || heads_tools                       ? AT_CLOSING
-                           : part->kind == OUTLINE_ROW && part->is_personal ? AT_DOOR
-                                                                            : section;
+        enum place place = section;
+        if (is_button && part->deed != NULL) {
+            place = AT_BUTTONS;
+        } else if (is_button || heads_tools) {
+            place = AT_CLOSING;
+        } else if (part->kind == OUTLINE_ROW && part->is_personal) {
+            place = AT_DOOR;
+        }
         if (place == wanted) {
             parts[selected.outline.n++] = *part;
         }

@@ -33,8 +33,12 @@ static struct markup format_what(struct html *html, const struct care_stop *stop
     }
     if (stop->state == CARE_STOP_TIMED) {
         bool is_curtain = stop->way == CARE_BY_CURTAIN;
-        enum msg words = is_late ? (is_curtain ? MSG_PHONE_CURTAIN_LATE : MSG_PHONE_CALL_LATE)
-                                 : (is_curtain ? MSG_PHONE_CURTAIN_BY : MSG_PHONE_CALL_BY);
+        enum msg words;
+        if (is_late) {
+            words = is_curtain ? MSG_PHONE_CURTAIN_LATE : MSG_PHONE_CALL_LATE;
+        } else {
+            words = is_curtain ? MSG_PHONE_CURTAIN_BY : MSG_PHONE_CALL_BY;
+        }
         return html_format(html, " · <b class=\"%s\">%s</b>", is_late ? "red" : "yellow",
                            html_say(html, words, text_clock(html->arena, stop->due_at)));
     }

@@ -176,6 +176,18 @@ static void put_take(struct officer_page *page, const struct request_summary *su
     html_write(html, "%s</form>", markup_button(html, take));
 }
 
+static struct markup format_standing(struct html *html, const struct request_summary *summary,
+                                     bool is_open)
+{
+    if (is_open) {
+        return format_due(html, summary);
+    }
+    if (summary->rating != 0) {
+        return request_row_format_rating(html, summary);
+    }
+    return html_format(html, "%s", request_say(html->lang, &summary->status, TOLD_STAFF));
+}
+
 static void put_row(struct officer_page *page, const struct request_summary *summary)
 {
     struct html *html = page->html;
@@ -184,11 +196,7 @@ static void put_row(struct officer_page *page, const struct request_summary *sum
                "<li data-subject=\"%s\"><span class=\"grow\">%s<small>%s%s%s</small>%s%s</span>",
                summary->ticket, request_row_format_link(html, summary),
                is_open ? format_urgency(html, summary) : MARKUP(""),
-               html_some(html, "%s<br>", summary->where),
-               is_open ? format_due(html, summary)
-               : summary->rating != 0
-                   ? request_row_format_rating(html, summary)
-                   : html_format(html, "%s", request_say(html->lang, &summary->status, TOLD_STAFF)),
+               html_some(html, "%s<br>", summary->where), format_standing(html, summary, is_open),
                request_row_format_visits(html, summary), request_row_format_note(html, summary));
     if (summary->main_move == OP_TAKE) {
         put_take(page, summary);

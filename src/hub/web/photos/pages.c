@@ -16,14 +16,24 @@ enum { NOT_FOUND = 404, NOT_READABLE = 500 };
 
 /* ---- choosing ---- */
 
+static const char *say_refusal(const struct html *html, const char *refusal)
+{
+    if (refusal == NULL) {
+        return "";
+    }
+    if (str_equal(refusal, "large")) {
+        return html_say(html, MSG_PHOTOS_TOO_LARGE);
+    }
+    if (str_equal(refusal, "none")) {
+        return html_say(html, MSG_PHOTOS_NONE_CHOSEN);
+    }
+    return html_say(html, MSG_PHOTOS_BROKEN);
+}
+
 static void end_field(const struct turn *turn, struct html *html)
 {
     const char *refusal = turn_query(turn, "photo");
-    const char *error = refusal == NULL
-                            ? ""
-                            : html_say(html, str_equal(refusal, "large")  ? MSG_PHOTOS_TOO_LARGE
-                                             : str_equal(refusal, "none") ? MSG_PHOTOS_NONE_CHOSEN
-                                                                          : MSG_PHOTOS_BROKEN);
+    const char *error = say_refusal(html, refusal);
     html_hidden(html, PHOTOS_PAGE_FIELD,
                 arena_printf(html->arena, "%s%s", turn->request->path,
                              turn->query != NULL ? turn->query : ""));
@@ -96,9 +106,12 @@ static struct markup format_image(struct html *html, const struct request_photo 
 /* The time makes each change of mind an op of its own. */
 static void put_showing(struct html *html, const struct request_photo *photo, bool may_change)
 {
-    enum msg state = photo->is_visitors ? MSG_PHOTOS_FROM_RESIDENT
-                     : photo->is_shown  ? MSG_REQUESTS_RESIDENT_SEES
-                                        : MSG_REQUESTS_RESIDENT_SEES_NOT;
+    enum msg state = MSG_REQUESTS_RESIDENT_SEES_NOT;
+    if (photo->is_visitors) {
+        state = MSG_PHOTOS_FROM_RESIDENT;
+    } else if (photo->is_shown) {
+        state = MSG_REQUESTS_RESIDENT_SEES;
+    }
     html_write(html, "<span class=\"tag\">%s</span>", html_say(html, state));
     if (may_change && !photo->is_visitors) {
         html_form(html, arena_printf(html->arena, "/matter/%s", photo->ticket), "");

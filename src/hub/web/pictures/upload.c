@@ -117,9 +117,13 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
     const char *text = is_done
                            ? arena_strdup(arena, picture->stored.hash)
                            : pictures_explain(picture->result, picture->least_px, job->lang, arena);
-    *answer = (struct counter_answer){.status = is_done                            ? 200
-                                                : picture->result == UPLOAD_PACKED ? BUSY
-                                                                                   : UNUSABLE,
+    int status = UNUSABLE;
+    if (is_done) {
+        status = 200;
+    } else if (picture->result == UPLOAD_PACKED) {
+        status = BUSY;
+    }
+    *answer = (struct counter_answer){.status = status,
                                       .type = "text/plain; charset=utf-8",
                                       .body = text,
                                       .body_len = strlen(text)};

@@ -14,7 +14,11 @@ static int count_lines(const char *text, int width)
     enum { WIDE = 5, NARROW = 3, FIRST_FOLLOWER = 0x80, FIRST_LEADER = 0xC0 };
     int lines = 1, used = 0;
     for (const unsigned char *at = (const unsigned char *)text; *at != '\0'; at++) {
-        used += *at < FIRST_FOLLOWER ? NARROW : *at >= FIRST_LEADER ? WIDE : 0;
+        if (*at < FIRST_FOLLOWER) {
+            used += NARROW;
+        } else if (*at >= FIRST_LEADER) {
+            used += WIDE;
+        }
         if (*at == '\n' || used > width * WIDE) {
             lines++;
             used = 0;
@@ -23,20 +27,31 @@ static int count_lines(const char *text, int width)
     return lines;
 }
 
+static const char *choose_density(int lines)
+{
+    enum { FEW = 9, SOME = 13, MANY = 21 };
+    if (lines <= FEW) {
+        return "";
+    }
+    if (lines <= SOME) {
+        return "fuller";
+    }
+    if (lines <= MANY) {
+        return "fuller crowded";
+    }
+    return "fuller crowded packed";
+}
+
 /* The more there is to say, the smaller the type, so that the poster stays on one page. */
 static const char *choose_sizes(const struct announcement *told, struct arena *arena)
 {
-    enum { NAME_WIDTH = 7, MAIN_WIDTH = 15, OTHER_WIDTH = 19, FEW = 9, SOME = 13, MANY = 21 };
+    enum { NAME_WIDTH = 7, MAIN_WIDTH = 15, OTHER_WIDTH = 19 };
     int lines = count_lines(told->name, NAME_WIDTH) + count_lines(told->line, OTHER_WIDTH);
     for (size_t i = 0; i < told->n; i++) {
         lines +=
             count_lines(told->facts[i].value, told->facts[i].is_main ? MAIN_WIDTH : OTHER_WIDTH);
     }
-    return arena_printf(arena, "%s%s",
-                        lines <= FEW    ? ""
-                        : lines <= SOME ? "fuller"
-                        : lines <= MANY ? "fuller crowded"
-                                        : "fuller crowded packed",
+    return arena_printf(arena, "%s%s", choose_density(lines),
                         count_lines(told->name, NAME_WIDTH) > 1 ? " long-name" : "");
 }
 

@@ -50,9 +50,10 @@ static bool is_alike(const struct session_plan *a, const struct session_plan *b)
 static int by_start(const void *a, const void *b)
 {
     const struct event_row *x = a, *y = b;
-    return x->first.starts_at != y->first.starts_at
-               ? (x->first.starts_at < y->first.starts_at ? -1 : 1)
-               : strcmp(x->first.series->id, y->first.series->id);
+    if (x->first.starts_at != y->first.starts_at) {
+        return x->first.starts_at < y->first.starts_at ? -1 : 1;
+    }
+    return strcmp(x->first.series->id, y->first.series->id);
 }
 
 static void add_session(struct buf *found, const struct session_plan *plan, int day)

@@ -94,6 +94,21 @@ static void put_care_fact(struct html *html, const char *label, struct markup va
     }
 }
 
+static const char *say_due(struct resident_page *page, const struct care_due *due, int64_t late)
+{
+    struct html *html = &page->html;
+    if (page->resident.care.standing.place == CARE_IN_HOSPITAL) {
+        return html_say(html, MSG_CARE_PAUSED_IN_HOSPITAL);
+    }
+    if (late < 0) {
+        return html_say(html, MSG_CARE_NEXT, care_day_words(&page->resident.call, due->day));
+    }
+    if (late == 0) {
+        return html_say(html, MSG_RESIDENT_DUE_TODAY);
+    }
+    return html_say(html, MSG_RESIDENT_DUE_SINCE, late);
+}
+
 static void put_dues(struct resident_page *page)
 {
     struct html *html = &page->html;
@@ -101,12 +116,7 @@ static void put_dues(struct resident_page *page)
     for (const struct care_due *due = standing->dues; due < standing->dues + standing->dues_len;
          due++) {
         int64_t late = day_of_instant(html->now) - due->day;
-        const char *text =
-            standing->place == CARE_IN_HOSPITAL ? html_say(html, MSG_CARE_PAUSED_IN_HOSPITAL)
-            : late < 0
-                ? html_say(html, MSG_CARE_NEXT, care_day_words(&page->resident.call, due->day))
-            : late == 0 ? html_say(html, MSG_RESIDENT_DUE_TODAY)
-                        : html_say(html, MSG_RESIDENT_DUE_SINCE, late);
+        const char *text = say_due(page, due, late);
         put_care_fact(html, text_in(due->kind->name, html->lang),
                       late < 0 ? html_format(html, "%s", text)
                                : html_format(html, "<span class=\"mark yellow\">%s%s</span>",
@@ -258,8 +268,9 @@ static void put_request(struct resident_page *page, const struct history_entry *
     struct history_row row = {summary.kind,
                               .state = request_say(html->lang, &summary.status, TOLD_STAFF)};
     row.what = request_row_format_link(html, &summary);
-    row.tone = request_is_open(summary.status.state) ? "blue" : is_done ? "green" : "";
+    row.tone = is_done ? "green" : "";
     if (request_is_open(summary.status.state)) {
+        row.tone = "blue";
         row.note = html_format(html, "%s%s", html_some(html, "%s · ", summary.handler),
                                request_row_format_due(html, &summary));
     } else if (summary.rating > 0) {
@@ -294,9 +305,12 @@ static void put_loan(struct resident_page *page, const struct history_entry *ent
                            ? item->article.name
                            : retired_find_name(html->store, CONTENT_LENDABLE, entry->subject,
                                                entry->subject, html->arena);
-    const char *tone = !is_out ? (str_equal(entry->state, "back") ? "green" : "")
-                       : entry->due_at < html->now ? "red"
-                                                   : "blue";
+    const char *tone = "";
+    if (is_out) {
+        tone = entry->due_at < html->now ? "red" : "blue";
+    } else if (str_equal(entry->state, "back")) {
+        tone = "green";
+    }
     const char *due =
         is_out ? html_say(html, MSG_RESIDENT_BACK_BY, day_words(html, entry->due_at)) : NULL;
     put_row(html, entry,

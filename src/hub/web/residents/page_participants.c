@@ -322,22 +322,23 @@ const char *residents_say_who_came(const struct series *series, const struct par
                                    enum lang lang, struct arena *arena)
 {
     const char *children = party_describe(&one->party, lang, arena);
-    return series->is_room ? NULL
-           : children == NULL && one->came > 0 && one->came < one->people
-               ? text_fmt(arena, lang, MSG_ATTENDANCE_CAME, text_number(arena, one->came))
-               : children;
+    if (series->is_room) {
+        return NULL;
+    }
+    if (children == NULL && one->came > 0 && one->came < one->people) {
+        return text_fmt(arena, lang, MSG_ATTENDANCE_CAME, text_number(arena, one->came));
+    }
+    return children;
 }
 
 static struct markup markup_who(struct html *html, const struct listed_session *session,
                                 const struct participant *one)
 {
     const char *name = one->name[0] != '\0' ? one->name : one->children;
+    enum msg if_nameless = one->is_walk_in ? MSG_ATTENDANCE_WALK_IN : MSG_PARTICIPANTS_NO_NAME;
     struct markup who = html_format(
         html, "<b>%s</b>%s%s%s",
-        markup_typed(html, name[0] != '\0'
-                               ? name
-                               : html_say(html, one->is_walk_in ? MSG_ATTENDANCE_WALK_IN
-                                                                : MSG_PARTICIPANTS_NO_NAME)),
+        markup_typed(html, name[0] != '\0' ? name : html_say(html, if_nameless)),
         html_some(html, " <small>%s</small>",
                   markup_typed(html, name != one->children ? one->children : NULL)),
         html_some(html, " <small>%s</small>",
@@ -396,11 +397,14 @@ static void put_participant(struct html *html, const struct listed_session *sess
             : NULL;
     /* For a visitor who has not checked in, the status tag gets the class "on-screen", which hides
      * it in print. The printed cell is then empty, so that staff can tick it by hand. */
-    const char *tone =
-        one->status == BOOKING_STATUS_BOOKED || one->status == BOOKING_STATUS_OVER
-            ? arena_printf(html->arena, "%s on-screen", booking_tag_tone(one->status))
-        : party_is_unconfirmed(&one->party) ? "yellow"
-                                            : booking_tag_tone(one->status);
+    const char *tone;
+    if (one->status == BOOKING_STATUS_BOOKED || one->status == BOOKING_STATUS_OVER) {
+        tone = arena_printf(html->arena, "%s on-screen", booking_tag_tone(one->status));
+    } else if (party_is_unconfirmed(&one->party)) {
+        tone = "yellow";
+    } else {
+        tone = booking_tag_tone(one->status);
+    }
     number_show(one->slip, number);
     bool is_here =
         is_row(one, marks->ticked) || is_row(one, marks->resized) || is_row(one, marks->cancelled);
@@ -535,6 +539,17 @@ static bool takes_bookings(const struct session_plan *plan, instant now)
            (now < plan->starts_at || now < session_closes_at(bookable, plan->starts_at));
 }
 
+static const char *choose_ticked_mark(const char *ticked, bool is_asking)
+{
+    if (is_asking) {
+        return NULL;
+    }
+    if (ticked != NULL) {
+        return ticked;
+    }
+    return "";
+}
+
 enum counter_next residents_show_participants(struct turn *turn)
 {
     struct html html;
@@ -589,10 +604,7 @@ enum counter_next residents_show_participants(struct turn *turn)
     put_export(&html, &list);
     bool is_asking = ask_about_typed(turn, &html, &list.session, query);
     put_table(&html, &list,
-              &(struct row_marks){is_asking        ? NULL
-                                  : ticked != NULL ? ticked
-                                                   : "",
-                                  turn_query(turn, "resize"), turn_query(turn, "cancel"),
-                                  list.n > FOLDED_ROWS_MAX});
+              &(struct row_marks){choose_ticked_mark(ticked, is_asking), turn_query(turn, "resize"),
+                                  turn_query(turn, "cancel"), list.n > FOLDED_ROWS_MAX});
     return frame_end(turn, &html);
 }

@@ -124,9 +124,12 @@ static void put_head(struct resident_page *page)
     const char *absence = care->may ? care_join(call, care_say_absence(call, &care->standing),
                                                 care_say_trip(call, &care->standing))
                                     : "";
-    const char *state = !is_here ? people_say_state(html->store, person_of(page), html->lang)
-                        : absence[0] != '\0' ? absence
-                                             : NULL;
+    const char *state = NULL;
+    if (!is_here) {
+        state = people_say_state(html->store, person_of(page), html->lang);
+    } else if (absence[0] != '\0') {
+        state = absence;
+    }
     const char *file = care->file.is_over ? NULL : html_say(html, MSG_RESIDENT_HAS_FILE);
     html_write(html,
                "<div class=\"head\"><div class=\"who\"><p class=\"crumb\">%s</p>"

@@ -125,15 +125,26 @@ static const char *link_stretch(const struct rooms_page *page, const struct seri
                : NULL;
 }
 
+static const char *choose_look(enum room_use use)
+{
+    switch (use) {
+    case ROOM_FREE:
+        return "is-free";
+    case ROOM_BOOKED:
+        return "is-booked";
+    case ROOM_EVENT:
+        return "is-event";
+    default:
+        return "is-shut";
+    }
+}
+
 static void put_stretch(struct rooms_page *page, const struct series *room,
                         const struct room_stretch *one)
 {
     struct html *html = &page->html;
     const char *link = link_stretch(page, room, one);
-    const char *look = one->use == ROOM_FREE     ? "is-free"
-                       : one->use == ROOM_BOOKED ? "is-booked"
-                       : one->use == ROOM_EVENT  ? "is-event"
-                                                 : "is-shut";
+    const char *look = choose_look(one->use);
     bool shows_time = one->use == ROOM_BOOKED && one->ends_at - one->starts_at >= 2 * HOUR_S;
     struct markup words = html_format(html, "%s <small%a>%s</small>", say_use(html, one),
                                       html_attribute(html, "class", shows_time ? NULL : "implied"),
@@ -184,6 +195,17 @@ static void put_day(struct rooms_page *page, day_number day)
 
 /* ---- the choice of days ---- */
 
+static const char *name_tab(const struct html *html, day_number day, bool is_week)
+{
+    if (is_week) {
+        return html_say(html, MSG_ROOM_HOURS_WEEK);
+    }
+    if (day == day_of_instant(html->now)) {
+        return html_say(html, MSG_DAY_TODAY);
+    }
+    return text_weekday(html->lang, instant_of_day(day, 0));
+}
+
 static void put_tab(struct rooms_page *page, day_number day, bool is_week)
 {
     struct html *html = &page->html;
@@ -191,9 +213,7 @@ static void put_tab(struct rooms_page *page, day_number day, bool is_week)
     char date[DATE_TEXT_SIZE];
     date_write(day, date);
     bool is_current = day == page->first && is_week == (page->days > 1);
-    const char *name = is_week                            ? html_say(html, MSG_ROOM_HOURS_WEEK)
-                       : day == day_of_instant(html->now) ? html_say(html, MSG_DAY_TODAY)
-                                                          : text_weekday(html->lang, at);
+    const char *name = name_tab(html, day, is_week);
     html_write(html, "<a href=\"%s\"%a>%s%s</a>",
                html_address(html->arena, COUNTER_ROOT "/rooms?day=%s&%s%s", date,
                             ENCODED(page->carried), ENCODED(is_week ? "&week=1" : "")),

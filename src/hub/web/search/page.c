@@ -283,9 +283,13 @@ static void put_results(struct turn *turn, struct html *html, const struct asked
                                    html->now,   turn->arena,         {0}};
     for (int i = 0; i < RECORD_KINDS; i++) {
         size_t few = i == RECORD_RESIDENT ? ROWS_OF_RESIDENTS : ROWS_OF_EACH;
-        search.most[i] = asked->kind == RECORD_KINDS ? few
-                         : (int)asked->kind == i     ? (size_t)asked->page * ROWS_A_PAGE
-                                                     : 0;
+        if (asked->kind == RECORD_KINDS) {
+            search.most[i] = few;
+        } else if ((int)asked->kind == i) {
+            search.most[i] = (size_t)asked->page * ROWS_A_PAGE;
+        } else {
+            search.most[i] = 0;
+        }
     }
     struct record_results results = record_search_run(&search, asked->typed);
     const char *name = has_hits(&results) ? NULL : strip_title(asked->typed, turn->arena);

@@ -124,7 +124,12 @@ static void put_request(const struct results_page *page, const char *ticket, con
         .href = html_address(html->arena, COUNTER_ROOT "/slip/%s", ticket),
         .after = html_some(html, "<span class=\"unseen\"> %s</span>", summary.what)};
     bool has_slip = json_is_object(guest) && request_is_current(summary.status.state);
-    const char *tone = summary.status.state == REQUEST_FILED ? " yellow" : is_open ? " blue" : "";
+    const char *tone = "";
+    if (summary.status.state == REQUEST_FILED) {
+        tone = " yellow";
+    } else if (is_open) {
+        tone = " blue";
+    }
     html_write(html,
                "<span class=\"trail\">%s<span class=\"tag%s\">%s</span><small>%s</small></span>"
                "<span class=\"act\">%s</span></li>\n",
@@ -170,12 +175,16 @@ static void put_loan(const struct results_page *page, const char *ticket)
         return;
     }
     bool is_out = !loan.is_lost && loan.returned_at == 0, is_late = loan.due_at < html->now;
-    enum msg state = is_out                  ? (is_late ? MSG_FIND_LOAN_LATE : MSG_FIND_LOAN_OUT)
-                     : loan.returned_at == 0 ? MSG_FIND_LOAN_LOST
-                                             : MSG_FIND_LOAN_BACK;
+    enum msg state = MSG_FIND_LOAN_BACK;
+    const char *tone = "";
+    if (is_out) {
+        state = is_late ? MSG_FIND_LOAN_LATE : MSG_FIND_LOAN_OUT;
+        tone = is_late ? " red" : " blue";
+    } else if (loan.returned_at == 0) {
+        state = MSG_FIND_LOAN_LOST;
+    }
     const char *href =
         ledger_link(html->arena, arena_printf(html->arena, OVERDUE_PATH "%s", ticket));
-    const char *tone = !is_out ? "" : is_late ? " red" : " blue";
     begin_row(
         html, "umbrella",
         format_link(html, href, arena_printf(html->arena, "%s %s", loan.name, loan.code)),

@@ -7,10 +7,16 @@
 
 static inline const char *booking_tag_tone(enum booking_status status)
 {
-    return status == BOOKING_STATUS_CHECKED_IN ? "green"
-           : status == BOOKING_STATUS_BOOKED   ? "blue"
-           : booking_is_open(status)           ? "yellow"
-                                               : "";
+    if (status == BOOKING_STATUS_CHECKED_IN) {
+        return "green";
+    }
+    if (status == BOOKING_STATUS_BOOKED) {
+        return "blue";
+    }
+    if (booking_is_open(status)) {
+        return "yellow";
+    }
+    return "";
 }
 
 static inline void booking_tag_put(struct html *html, enum booking_status status)

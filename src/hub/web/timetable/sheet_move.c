@@ -44,10 +44,13 @@ static void put_days(struct html *html, const struct session_plan *plan,
     html_write(html, "</div></fieldset><div class=\"cols\">");
     date_write(chosen, value);
     bool is_offered = chosen >= first && chosen < first + DAYS_OFFERED;
-    html_input(html, (struct web_field){html_say(html, MSG_SESSIONS_OTHER_DAY), "date",
-                                        form->unread_day != NULL ? form->unread_day
-                                        : is_offered             ? ""
-                                                                 : value,
+    const char *other_day = value;
+    if (form->unread_day != NULL) {
+        other_day = form->unread_day;
+    } else if (is_offered) {
+        other_day = "";
+    }
+    html_input(html, (struct web_field){html_say(html, MSG_SESSIONS_OTHER_DAY), "date", other_day,
                                         .more = html_moment(html, MOMENT_DAY)});
 }
 

@@ -60,8 +60,15 @@ void timetable_put_reach(struct timetable *page, const struct listed_session *se
     int32_t texts = 0, calls = 0, others = 0;
     for (size_t i = 0; is_read && i < list.n; i++) {
         const struct participant *one = &list.all[i];
-        if (one->status != BOOKING_STATUS_MISSED) {
-            (*(one->phone[0] == '\0' ? &others : can_text && takes_texts(one) ? &texts : &calls))++;
+        if (one->status == BOOKING_STATUS_MISSED) {
+            continue;
+        }
+        if (one->phone[0] == '\0') {
+            others++;
+        } else if (can_text && takes_texts(one)) {
+            texts++;
+        } else {
+            calls++;
         }
     }
     html_write(html, "<div class=\"stack close\"><h2>%s</h2>",
@@ -320,15 +327,26 @@ static void put_untold(struct timetable *page, const char *session)
                          all > n ? html_say(html, MSG_STAFF_TELL_MORE, all - n) : NULL));
 }
 
+static const char *say_calls_title(const struct html *html, struct told_count count)
+{
+    if (count.is_pending) {
+        return html_say(html, MSG_SESSIONS_PENDING);
+    }
+    if (count.untold > 0) {
+        return html_say(html, MSG_SESSIONS_UNTOLD, count.untold);
+    }
+    if (count.told > 0) {
+        return html_say(html, MSG_SESSIONS_ALL_TOLD);
+    }
+    return html_say(html, MSG_SESSIONS_NOBODY_TO_TELL);
+}
+
 void timetable_put_calls(struct timetable *page, const struct listed_session *session)
 {
     struct html *html = &page->html;
     const struct session_plan *plan = &session->plan;
     struct told_count count = timetable_count_told(page, session->id);
-    const char *title = count.is_pending   ? html_say(html, MSG_SESSIONS_PENDING)
-                        : count.untold > 0 ? html_say(html, MSG_SESSIONS_UNTOLD, count.untold)
-                        : count.told > 0   ? html_say(html, MSG_SESSIONS_ALL_TOLD)
-                                           : html_say(html, MSG_SESSIONS_NOBODY_TO_TELL);
+    const char *title = say_calls_title(html, count);
     const char *why = text_in(catalogue_session_why(page->catalogue, session->id), html->lang);
     html_card_begin(html, (struct web_card){
                               title, "calls", .is_live = true,
@@ -362,27 +380,36 @@ static const char *say_date(struct html *html, instant at)
                         text_clock(html->arena, at));
 }
 
+static const char *say_notice_time(struct html *html, const struct session_plan *plan)
+{
+    const char *is = say_date(html, plan->starts_at);
+    if (plan->is_withdrawn) {
+        return html_say(html, MSG_STAFF_CALLED_OFF, is);
+    }
+    if (plan->was_at != 0) {
+        return html_say(html, MSG_STAFF_MOVED, say_date(html, plan->was_at), is);
+    }
+    return is;
+}
+
 enum counter_next timetable_show_notice(struct turn *turn, const struct listed_session *session)
 {
     struct html html;
     const struct session_plan *plan = &session->plan;
     const char *title = text_get(turn->lang, MSG_SESSIONS_NOTICE);
     frame_begin(turn, &html, title, "timetable door-notice");
-    const char *is = say_date(&html, plan->starts_at);
     bool has_place = plan->is_elsewhere && !plan->is_withdrawn;
     html_begin_head(&html, title);
     html_button(&html, (struct web_button){html_say(&html, MSG_SESSIONS_PRINT_NOTICE), "print",
                                            "primary print end", .more = ATTRIBUTES(" hidden")});
-    html_write(
-        &html, "</div><div class=\"card\"><h2>%s</h2><p>%s</p>%s%s</div>", plan->series->name,
-        plan->is_withdrawn  ? html_say(&html, MSG_STAFF_CALLED_OFF, is)
-        : plan->was_at != 0 ? html_say(&html, MSG_STAFF_MOVED, say_date(&html, plan->was_at), is)
-                            : is,
-        html_some(&html, "<p>%s</p>",
-                  has_place ? html_say(&html, MSG_SESSIONS_NOW_IN, text_in(plan->where, html.lang))
-                            : NULL),
-        html_some(
-            &html, "<p>%s</p>",
-            text_in(catalogue_session_why(store_catalogue(turn->store), session->id), html.lang)));
+    html_write(&html, "</div><div class=\"card\"><h2>%s</h2><p>%s</p>%s%s</div>",
+               plan->series->name, say_notice_time(&html, plan),
+               html_some(&html, "<p>%s</p>",
+                         has_place
+                             ? html_say(&html, MSG_SESSIONS_NOW_IN, text_in(plan->where, html.lang))
+                             : NULL),
+               html_some(&html, "<p>%s</p>",
+                         text_in(catalogue_session_why(store_catalogue(turn->store), session->id),
+                                 html.lang)));
     return frame_end(turn, &html);
 }

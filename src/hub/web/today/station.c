@@ -1,11 +1,4 @@
 /* What 今天 says about the station: who is on duty, what takes place, and how the kiosks are. */
-#include "core/i18n/msg/care.h"
-#include "core/i18n/msg/counter.h"
-#include "core/i18n/msg/devices.h"
-#include "core/i18n/msg/editor.h"
-#include "core/i18n/msg/hall.h"
-#include "core/i18n/msg/hours.h"
-#include "core/i18n/msg/studio.h"
 #include "hub/web/station.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
@@ -13,6 +6,13 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/calendar.h"
 #include "core/fleet/name.h"
+#include "core/i18n/msg/care.h"
+#include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/devices.h"
+#include "core/i18n/msg/editor.h"
+#include "core/i18n/msg/hall.h"
+#include "core/i18n/msg/hours.h"
+#include "core/i18n/msg/studio.h"
 #include "core/store/records/query.h"
 #include "features/booking/session_off.h"
 #include "features/escalation/on_duty.h"
@@ -113,10 +113,10 @@ void today_put_duty(const struct turn *turn, struct html *html)
         struct station_presence presence = found != NULL
                                                ? presence_find(catalogue, found, html->now)
                                                : (struct station_presence){0};
-        now = names[0] != '\0'
-                  ? html_say(html, presence.phone.is_on_call ? MSG_CALL_ON_CALL : MSG_WEB_DUTY_NOW,
-                             names)
-                  : NULL;
+        if (names[0] != '\0') {
+            now = html_say(html, presence.phone.is_on_call ? MSG_CALL_ON_CALL : MSG_WEB_DUTY_NOW,
+                           names);
+        }
         if (presence.is_exact) {
             now = now != NULL ? now : say_staffing(html, found);
             link = html_some(html,
@@ -212,11 +212,13 @@ void today_put_sessions(const struct turn *turn, struct html *html, bool has_boo
                        format_places(html, &all[i], series));
         }
     }
-    end_card(html, mark,
-             rows == 0 ? html_say(html, MSG_WEB_SESSIONS_NONE)
-             : rows > SESSIONS_SHOWN_MAX
-                 ? html_say(html, MSG_WEB_SESSIONS_MORE, rows - SESSIONS_SHOWN_MAX)
-                 : NULL);
+    const char *remark = NULL;
+    if (rows == 0) {
+        remark = html_say(html, MSG_WEB_SESSIONS_NONE);
+    } else if (rows > SESSIONS_SHOWN_MAX) {
+        remark = html_say(html, MSG_WEB_SESSIONS_MORE, rows - SESSIONS_SHOWN_MAX);
+    }
+    end_card(html, mark, remark);
 }
 
 /* ---- kiosks ---- */
@@ -234,13 +236,16 @@ static void put_kiosk(const struct turn *turn, struct html *html, const struct h
     }
     const char *what = one->what.in[html->lang];
     bool is_good = one->level == HEALTH_GOOD, is_problem = one->level == HEALTH_PROBLEM;
-    struct markup state =
-        is_good ? html_format(html, "<span class=\"green whole\">%s %s</span>",
-                              markup_icon(html, "check"), what)
-                : html_format(html, "<b class=\"%s\">%s %s</b><small>%s</small>",
-                              is_problem ? "red" : "yellow",
-                              markup_icon(html, is_problem ? "mark-red" : "mark-yellow"), what,
-                              findings_remedy(html, one));
+    struct markup state;
+    if (is_good) {
+        state = html_format(html, "<span class=\"green whole\">%s %s</span>",
+                            markup_icon(html, "check"), what);
+    } else {
+        state = html_format(html, "<b class=\"%s\">%s %s</b><small>%s</small>",
+                            is_problem ? "red" : "yellow",
+                            markup_icon(html, is_problem ? "mark-red" : "mark-yellow"), what,
+                            findings_remedy(html, one));
+    }
     html_write(html, "<li class=\"%s\"><span class=\"grow\">%s</span>%s</li>\n",
                is_good ? "healthy" : "trouble", name, state);
 }
@@ -265,9 +270,13 @@ void today_put_kiosks(const struct turn *turn, struct html *html, const struct h
             }
         }
     }
-    end_card(html, mark,
-             rows == 0           ? html_say(html, MSG_WEB_KIOSKS_NONE)
-             : troubles_more > 0 ? html_say(html, MSG_TROUBLE_MORE, troubles_more)
-             : healthy_more > 0  ? html_say(html, MSG_WEB_KIOSKS_MORE, healthy_more)
-                                 : NULL);
+    const char *remark = NULL;
+    if (rows == 0) {
+        remark = html_say(html, MSG_WEB_KIOSKS_NONE);
+    } else if (troubles_more > 0) {
+        remark = html_say(html, MSG_TROUBLE_MORE, troubles_more);
+    } else if (healthy_more > 0) {
+        remark = html_say(html, MSG_WEB_KIOSKS_MORE, healthy_more);
+    }
+    end_card(html, mark, remark);
 }

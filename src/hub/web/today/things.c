@@ -55,16 +55,20 @@ static void put_amenities(struct html *html, const struct catalogue *catalogue, 
 static void put_article(struct html *html, const struct article *article, bool is_lent)
 {
     int32_t left = stock_left(html->store, article->station, article->group, article->count);
-    const char *unit = html->lang == LANG_EN      ? ""
-                       : article->unit[0] != '\0' ? article->unit
-                                                  : html_say(html, MSG_LEND_UNIT);
-    struct markup state =
-        left < 0 ? html_format(html, "<span class=\"tag yellow\">%s</span>",
-                               html_say(html, MSG_SHELF_TAG_COUNT))
-                 : html_format(html, "<span class=\"whole\"><b>%d</b> %s%s</span>", left,
-                               html_some(html, "/ %s ",
-                                         is_lent ? text_number(html->arena, article->count) : ""),
-                               unit);
+    const char *unit = "";
+    if (html->lang != LANG_EN) {
+        unit = article->unit[0] != '\0' ? article->unit : html_say(html, MSG_LEND_UNIT);
+    }
+    struct markup state;
+    if (left < 0) {
+        state = html_format(html, "<span class=\"tag yellow\">%s</span>",
+                            html_say(html, MSG_SHELF_TAG_COUNT));
+    } else {
+        state = html_format(
+            html, "<span class=\"whole\"><b>%d</b> %s%s</span>", left,
+            html_some(html, "/ %s ", is_lent ? text_number(html->arena, article->count) : ""),
+            unit);
+    }
     put_row(html, article->icon, text_in(article->name, html->lang), state);
 }
 

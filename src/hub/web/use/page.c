@@ -69,9 +69,12 @@ static void put_kiosk(struct html *html, const struct kiosk_line *line, bool is_
     const char *warning = kiosk->is_active && kiosk->last.unused_days > 0
                               ? html_say(html, MSG_USE_UNUSED, kiosk->last.unused_days)
                               : NULL;
-    const char *tag = !kiosk->is_active ? html_say(html, MSG_USE_RETIRED)
-                      : is_least        ? html_say(html, MSG_USE_LEAST)
-                                        : NULL;
+    const char *tag = NULL;
+    if (!kiosk->is_active) {
+        tag = html_say(html, MSG_USE_RETIRED);
+    } else if (is_least) {
+        tag = html_say(html, MSG_USE_LEAST);
+    }
     bool is_known = kiosk->days > 0;
     html_write(html, "<tr data-kiosk=\"%s\"><th scope=\"row\">%s%s%s</th>", kiosk->id, line->name,
                html_some(html, " <span class=\"tag blue\">%s</span>", tag),

@@ -154,17 +154,31 @@ static void store_ops(struct counter_job *job, struct store *store)
     free(box);
 }
 
+static const char *choose_outcome_query(const struct counter_job *job, uint64_t state)
+{
+    if ((state & REPORT_IS_IN) != 0) {
+        return job->verdict.is_danger ? "done=alarmed" : "done=reported";
+    }
+    if ((state & ENTRY_IS_IN) == 0) {
+        return "why=failed";
+    }
+    if ((state & NEEDS_REPORT) != 0) {
+        return "why=untold";
+    }
+    if ((state & IS_AWAY) != 0) {
+        return "done=away";
+    }
+    if (job->kind == OP_CARE_UNDO) {
+        return "done=undone";
+    }
+    return "done=noted";
+}
+
 static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
                    struct counter_answer *answer)
 {
     uint64_t state = is_stored ? job->form : 0;
-    const char *query = (state & REPORT_IS_IN) != 0
-                            ? (job->verdict.is_danger ? "done=alarmed" : "done=reported")
-                        : (state & ENTRY_IS_IN) == 0  ? "why=failed"
-                        : (state & NEEDS_REPORT) != 0 ? "why=untold"
-                        : (state & IS_AWAY) != 0      ? "done=away"
-                        : job->kind == OP_CARE_UNDO   ? "done=undone"
-                                                      : "done=noted";
+    const char *query = choose_outcome_query(job, state);
     counter_redirect(answer, counter_add_query(arena, COUNTER_ROOT, query));
 }
 

@@ -201,14 +201,18 @@ static void put_elders(const struct turn *turn, struct html *html, const struct 
 
 static struct markup markup_state(struct html *html, enum request_state state)
 {
-    enum msg words = request_is_untaken(state)     ? MSG_WARDEN_WAITING
-                     : request_is_in_hand(state)   ? MSG_WARDEN_IN_HAND
-                     : request_is_completed(state) ? MSG_WARDEN_DONE
-                                                   : MSG_WARDEN_CLOSED;
-    const char *tone = words == MSG_WARDEN_WAITING   ? "yellow"
-                       : words == MSG_WARDEN_IN_HAND ? "blue"
-                       : words == MSG_WARDEN_DONE    ? "green"
-                                                     : "";
+    enum msg words = MSG_WARDEN_CLOSED;
+    const char *tone = "";
+    if (request_is_untaken(state)) {
+        words = MSG_WARDEN_WAITING;
+        tone = "yellow";
+    } else if (request_is_in_hand(state)) {
+        words = MSG_WARDEN_IN_HAND;
+        tone = "blue";
+    } else if (request_is_completed(state)) {
+        words = MSG_WARDEN_DONE;
+        tone = "green";
+    }
     return html_format(html, "<span class=\"tag %s\">%s</span>", tone, html_say(html, words));
 }
 
