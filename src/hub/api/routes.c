@@ -62,14 +62,24 @@ static bool take_token(struct route_call *route, struct rate *rate, uint64_t who
            api_fail(route->work, API_TOO_OFTEN, "The limit is %d calls a second.", per_second);
 }
 
+static int choose_retry_s(int status)
+{
+    switch (status) {
+    case 429:
+        return TOO_OFTEN_RETRY_S;
+    case 503:
+        return BUSY_RETRY_S;
+    default:
+        return 0;
+    }
+}
+
 static enum route_next answer(struct route_call *route)
 {
     const struct api_call *call = route->work;
     (void)route_answer(route, call->status, JSON_TYPE, call->json);
     route->answer.allow = call->allow;
-    route->answer.retry_after_s = call->status == 429   ? TOO_OFTEN_RETRY_S
-                                  : call->status == 503 ? BUSY_RETRY_S
-                                                        : 0;
+    route->answer.retry_after_s = choose_retry_s(call->status);
     return ROUTE_ANSWERS;
 }
 

@@ -55,16 +55,25 @@ static void put_buttons(struct intake *intake, const struct agenda *agenda, cons
     html_write(html, "</div>");
 }
 
+static const char *say_hours_or_mark(const struct html *html, const struct session_info *info)
+{
+    switch (info->mark) {
+    case SESSION_OPEN:
+        return text_span(html->arena, info->starts_at, info->ends_at);
+    case SESSION_WAITING:
+        return html_say(html, MSG_SESSION_FULL_WAIT);
+    case SESSION_WITHDRAWN:
+        return html_say(html, MSG_SESSION_WITHDRAWN);
+    default:
+        return html_say(html, MSG_SESSION_FULL);
+    }
+}
+
 static void put_tick(struct intake *intake, const struct session_info *info, bool is_booked)
 {
     struct html *html = &intake->html;
     const char *day = text_day(html->arena, html->lang, info->starts_at);
-    const char *line =
-        info->mark == SESSION_OPEN
-            ? text_span(html->arena, info->starts_at, info->ends_at)
-            : html_say(html, info->mark == SESSION_WAITING     ? MSG_SESSION_FULL_WAIT
-                             : info->mark == SESSION_WITHDRAWN ? MSG_SESSION_WITHDRAWN
-                                                               : MSG_SESSION_FULL);
+    const char *line = say_hours_or_mark(html, info);
     line = info->is_elsewhere
                ? arena_printf(html->arena, "%s · %s", line, text_in(info->where, html->lang))
                : line;

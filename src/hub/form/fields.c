@@ -97,20 +97,31 @@ void intake_put_choice(struct intake *intake, const char *name, const char *valu
                                     .is_chosen = str_equal(intake_value(intake, name), sent)});
 }
 
+static enum msg choose_name_label(const struct contact_policy *policy, bool is_parent)
+{
+    if (policy->name == NAME_SURNAME) {
+        return MSG_INTAKE_SURNAME;
+    }
+    if (is_parent) {
+        return MSG_INTAKE_PARENT_NAME;
+    }
+    if (policy->name == NAME_FULL) {
+        return MSG_INTAKE_FULL_NAME;
+    }
+    return MSG_CONTACT_NAME;
+}
+
 void intake_put_name(struct intake *intake, const struct contact_policy *policy)
 {
     struct html *html = &intake->html;
     bool is_surname = policy->name == NAME_SURNAME;
     bool is_parent = intake->call.series != NULL && intake->call.series->is_collected;
-    intake_put_input(
-        intake, (struct intake_field){
-                    .name = PHONE_IN_NAME,
-                    .label = text_get(html->lang, is_surname  ? MSG_INTAKE_SURNAME
-                                                  : is_parent ? MSG_INTAKE_PARENT_NAME
-                                                  : policy->name == NAME_FULL ? MSG_INTAKE_FULL_NAME
-                                                                              : MSG_CONTACT_NAME),
-                    .more = html_attributes(html, " maxlength=\"%d\"", PHONE_IN_NAME_MOST),
-                    .is_optional = !contact_needs_name(policy, false)});
+    intake_put_input(intake,
+                     (struct intake_field){
+                         .name = PHONE_IN_NAME,
+                         .label = text_get(html->lang, choose_name_label(policy, is_parent)),
+                         .more = html_attributes(html, " maxlength=\"%d\"", PHONE_IN_NAME_MOST),
+                         .is_optional = !contact_needs_name(policy, false)});
     if (is_surname && intake->catalogue->addresses_len > 0) {
         intake_begin_select(
             intake,

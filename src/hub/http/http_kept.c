@@ -56,6 +56,17 @@ static void add_header(struct MHD_Response *response, const char *name, const ch
     }
 }
 
+static const char *choose_cache_control(const struct http_answer *answer)
+{
+    if (answer->is_immutable) {
+        return "max-age=604800, immutable";
+    }
+    if (answer->is_kept_for_back) {
+        return "private, max-age=0";
+    }
+    return "no-store";
+}
+
 static void add_headers(struct MHD_Response *response, const struct http_kept *kept, bool is_last)
 {
     const struct http_answer *answer = &kept->answer;
@@ -63,10 +74,7 @@ static void add_headers(struct MHD_Response *response, const struct http_kept *k
     if (answer->type != NULL) {
         add_header(response, MHD_HTTP_HEADER_CONTENT_TYPE, answer->type);
     }
-    add_header(response, MHD_HTTP_HEADER_CACHE_CONTROL,
-               answer->is_immutable       ? "max-age=604800, immutable"
-               : answer->is_kept_for_back ? "private, max-age=0"
-                                          : "no-store");
+    add_header(response, MHD_HTTP_HEADER_CACHE_CONTROL, choose_cache_control(answer));
     add_header(response, "X-Content-Type-Options", "nosniff");
     if (answer->retry_after_s > 0) {
         snprintf(number, sizeof number, "%d", answer->retry_after_s);

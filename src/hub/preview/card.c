@@ -25,10 +25,16 @@ struct drawn {
 
 enum msg preview_outcome_message(enum preview_outcome outcome)
 {
-    return outcome == PREVIEW_MISSING   ? MSG_PREVIEW_CARD_MISSING
-           : outcome == PREVIEW_BUSY    ? MSG_PREVIEW_CARD_BUSY
-           : outcome == PREVIEW_UNKNOWN ? MSG_PREVIEW_CARD_EXPIRED
-                                        : MSG_PREVIEW_CARD_FAILED;
+    switch (outcome) {
+    case PREVIEW_MISSING:
+        return MSG_PREVIEW_CARD_MISSING;
+    case PREVIEW_BUSY:
+        return MSG_PREVIEW_CARD_BUSY;
+    case PREVIEW_UNKNOWN:
+        return MSG_PREVIEW_CARD_EXPIRED;
+    default:
+        return MSG_PREVIEW_CARD_FAILED;
+    }
 }
 
 static const char *lang_word(size_t look)
@@ -141,6 +147,17 @@ static void put_look(struct html *html, const struct drawn *drawn, size_t look)
 
 /* ---- the texts that do not fit ---- */
 
+static enum msg choose_misfit_message(const char *problem)
+{
+    if (str_equal(problem, "cut")) {
+        return MSG_PREVIEW_CARD_CUT;
+    }
+    if (str_equal(problem, "long_name")) {
+        return MSG_PREVIEW_TILE_LONG_NAME;
+    }
+    return MSG_PREVIEW_CARD_OVERFLOW;
+}
+
 /* Returns {TEXT: the sentence about the first page on which it does not fit}. */
 static json_t *gather_misfits(const struct html *html, const struct drawn *drawn)
 {
@@ -152,10 +169,7 @@ static json_t *gather_misfits(const struct html *html, const struct drawn *drawn
             for (size_t i = 0; i < json_array_size(misfits); i++) {
                 const json_t *misfit = json_array_get(misfits, i);
                 const char *text = json_word(misfit, "text");
-                enum msg msg = str_equal(json_word(misfit, "problem"), "cut") ? MSG_PREVIEW_CARD_CUT
-                               : str_equal(json_word(misfit, "problem"), "long_name")
-                                   ? MSG_PREVIEW_TILE_LONG_NAME
-                                   : MSG_PREVIEW_CARD_OVERFLOW;
+                enum msg msg = choose_misfit_message(json_word(misfit, "problem"));
                 if (json_object_get(all, text) == NULL) {
                     json_object_set_new(all, text,
                                         json_string(text_fmt(html->arena, html->lang, msg,

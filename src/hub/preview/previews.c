@@ -113,6 +113,18 @@ static void keep(struct previews *previews, const char *name, struct preview_byt
 
 /* ---- running the program ---- */
 
+static enum preview_outcome outcome_of(enum status status)
+{
+    switch (status) {
+    case OK:
+        return PREVIEW_DONE;
+    case ERR_NOT_FOUND:
+        return PREVIEW_MISSING;
+    default:
+        return PREVIEW_FAILED;
+    }
+}
+
 /* Returns the output that is kept under the name, or runs the program to make it. */
 static enum preview_outcome fetch(struct previews *previews, const char *name,
                                   const char *const *words, const char *input, struct arena *arena,
@@ -125,9 +137,7 @@ static enum preview_outcome fetch(struct previews *previews, const char *name,
     enum status status =
         child_run(previews->env,
                   (struct child_task){words, input, strlen(input), PREVIEW_OUTPUT_MAX}, &output);
-    enum preview_outcome outcome = status == OK              ? PREVIEW_DONE
-                                   : status == ERR_NOT_FOUND ? PREVIEW_MISSING
-                                                             : PREVIEW_FAILED;
+    enum preview_outcome outcome = outcome_of(status);
     if (outcome == PREVIEW_DONE) {
         *out = copy_bytes(arena, output.data, output.len);
         keep(previews, name, *out);

@@ -30,6 +30,18 @@ static struct markup make_style(void)
         "font-weight:bold}</style>");
 }
 
+static enum msg choose_heading(const struct drill *drill)
+{
+    switch (drill->state) {
+    case DRILL_PASSED:
+        return MSG_DRILL_LINK_PASSED;
+    case DRILL_RUNNING:
+        return MSG_DRILL_MARK;
+    default:
+        return MSG_DRILL_LINK_OVER;
+    }
+}
+
 static void put_head(struct html *html, const struct drill *drill)
 {
     const struct catalogue *catalogue = store_catalogue(html->store);
@@ -47,10 +59,7 @@ static void put_head(struct html *html, const struct drill *drill)
                "</div></header><main>\n",
                html_attribute(html, "class", drill->state == DRILL_PASSED ? "passed" : ""),
                is_chinese ? "en" : "zh", is_chinese ? "en" : "zh-CN",
-               html_say(html, MSG_LANG_SWITCH),
-               html_say(html, drill->state == DRILL_PASSED    ? MSG_DRILL_LINK_PASSED
-                              : drill->state == DRILL_RUNNING ? MSG_DRILL_MARK
-                                                              : MSG_DRILL_LINK_OVER),
+               html_say(html, MSG_LANG_SWITCH), html_say(html, choose_heading(drill)),
                station != NULL ? text_in(station->name, html->lang) : drill->station);
 }
 

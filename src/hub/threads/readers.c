@@ -162,9 +162,13 @@ enum status readers_start(const struct store_options *options, struct readers **
     readers->options = *options;
     readers->options.access = STORE_READ_ONLY;
     long half = sysconf(_SC_NPROCESSORS_ONLN) / 2;
-    readers->background_max = half < 1                 ? 1
-                              : half > READERS_MAX / 2 ? READERS_MAX / 2
-                                                       : (size_t)half;
+    if (half < 1) {
+        readers->background_max = 1;
+    } else if (half > READERS_MAX / 2) {
+        readers->background_max = READERS_MAX / 2;
+    } else {
+        readers->background_max = (size_t)half;
+    }
     pthread_mutex_init(&readers->mutex, NULL);
     for (size_t i = 0; i < READERS_MAX; i++) {
         pthread_cond_init(&readers->all[i].called, NULL);

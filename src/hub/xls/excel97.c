@@ -200,7 +200,12 @@ static void put_truth_or_error(struct excel *x, struct place place, uint32_t val
     /* Their codes are 0, 7, 15, 23, 29, 36 and 42. */
     static const char *const errors[] = {"#NULL!", "#DIV/0!", "#VALUE!", "#REF!",
                                          "#NAME?", "#NUM!",   "#N/A"};
-    const char *text = is_error ? errors[value < 42 ? value / 7 : 6] : value != 0 ? "1" : "0";
+    const char *text;
+    if (is_error) {
+        text = errors[value < 42 ? value / 7 : 6];
+    } else {
+        text = value != 0 ? "1" : "0";
+    }
     put_cell(x, place, (struct record_text){arena_strdup(x->gather->arena, text), RUN_AS_CELL},
              false);
 }

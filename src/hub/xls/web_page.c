@@ -73,7 +73,13 @@ static const char *attribute(const xmlChar **attributes, const char *name)
 static size_t span_of(const xmlChar **attributes, const char *name)
 {
     long n = strtol(attribute(attributes, name), NULL, 10);
-    return n < 1 ? 1 : n > SPAN_MAX ? SPAN_MAX : (size_t)n;
+    if (n < 1) {
+        return 1;
+    }
+    if (n > SPAN_MAX) {
+        return SPAN_MAX;
+    }
+    return (size_t)n;
 }
 
 static void add_colour(struct look *look, const char *value)
