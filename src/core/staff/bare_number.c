@@ -10,11 +10,9 @@
 #include "core/store/records/query.h"
 #include "core/store/records/retired.h"
 
-static const char *const proof_words[] = {[NUMBER_UNSTATED] = "",
-                                          [NUMBER_ALONE] = "none",
-                                          [NUMBER_WITH_CODE] = "code",
-                                          [NUMBER_WITH_PHONE] = "phone",
-                                          [NUMBER_WITH_CARD] = "card"};
+static const char *const proof_words[] = {
+    [NUMBER_UNSTATED] = "",      [NUMBER_ALONE] = "none",       [NUMBER_WITH_OLD_CODE] = "old_code",
+    [NUMBER_WITH_CODE] = "code", [NUMBER_WITH_PHONE] = "phone", [NUMBER_WITH_CARD] = "card"};
 
 void bare_number_put_claim(const struct number_claim *claim, struct buf *out)
 {
@@ -68,6 +66,9 @@ bool bare_number_find_rights(struct store *store, const char *ticket, const char
                        : claim.proof == NUMBER_WITH_PHONE && !is_request;
     *out = (struct number_rights){.shows_details = is_helped || (is_ordinary && !is_request),
                                   .may_move = is_helped || (is_ordinary && is_hers)};
+    out->may_check_in = out->may_move || claim.proof == NUMBER_WITH_CARD ||
+                        (claim.proof == NUMBER_WITH_OLD_CODE && is_ordinary &&
+                         !slip_is_void(store, ticket, claim.issued_at));
     return true;
 }
 
@@ -101,7 +102,7 @@ static bool is_allowed(const struct application *a)
     /* If the ticket is not in the local database, the action is not refused here. A kiosk does not
      * store every ticket, and the hub checks the action again when it arrives. */
     return !bare_number_find_rights(a->store, a->body.ticket, a->body.helper, claim, &rights) ||
-           rights.may_move || (claim.proof == NUMBER_WITH_CARD && a->kind == OP_CHECK_IN) ||
+           rights.may_move || (rights.may_check_in && a->kind == OP_CHECK_IN) ||
            (claim.proof == NUMBER_UNSTATED && (!is_hub(a->store) || counts_from_release_0_8(a)));
 }
 
@@ -125,5 +126,6 @@ bool bare_number_is_members_move(const struct application *a)
 {
     return a->verdict.rules >= RULES_SECRET_CODES &&
            (a->kind == OP_CONFIRM || a->kind == OP_RATE) && a->body.helper[0] != '\0' &&
-           a->body.token[0] == '\0' && bare_number_read_claim(a->body.json).proof <= NUMBER_ALONE;
+           a->body.token[0] == '\0' &&
+           bare_number_read_claim(a->body.json).proof <= NUMBER_WITH_OLD_CODE;
 }

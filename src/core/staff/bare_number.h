@@ -7,9 +7,13 @@
  *   ordinary request     the state          the state, moves     details and moves
  *   discreet ticket      the state          the state            details and moves
  *
- * A plain code is a short code that is worth less than a scan: an old one, or one from a member who
+ * A plain code is a short code that is worth less than a scan, because it comes from a member who
  * may not read the door password (core/staff/slip_code.h). A phone number that a texted code has
  * confirmed is worth the same for a booking, and a card checks its holder in.
+ *
+ * An old code, which release 0.8 printed, follows from the number. It is worth the number alone,
+ * except that it checks in for an ordinary booking. A kiosk of release 0.9 calls it a plain code,
+ * and its ops count as such, because it may have told the visitor so while it was offline.
  *
  * Discreet is a confidential ticket or its twin (core/content/catalogue/discreet.h), or a complaint
  * about staff. Typed replies and the password for a visit always need the token. */
@@ -30,6 +34,7 @@ struct number_claim {
     enum number_proof {
         NUMBER_UNSTATED, /* The op has a token, or comes from the hub or a kiosk of release 0.8. */
         NUMBER_ALONE,
+        NUMBER_WITH_OLD_CODE, /* Only the proofs after this one are a secret of the holder's. */
         NUMBER_WITH_CODE,
         NUMBER_WITH_PHONE,
         NUMBER_WITH_CARD,
@@ -44,6 +49,7 @@ struct number_claim bare_number_read_claim(const struct json_t *object);
 struct number_rights {
     bool shows_details; /* its title, times and history */
     bool may_move;
+    bool may_check_in; /* also without `may_move` */
 };
 
 /* `staff` is the id of the member who is signed in, or "". False: this node has no such request or

@@ -326,7 +326,8 @@ static struct slip_keys find_keys(const struct app *app)
     return (struct slip_keys){app->setup.hub_keys, app->setup.kiosk_keys};
 }
 
-static void open_slip(struct app *app, const char *number, const char *token,
+/* `code` is the short code that the visitor has typed, or "". */
+static void open_slip(struct app *app, const char *number, const char *token, const char *code,
                       instant code_issued_at, struct effects *effects)
 {
     struct lookup *lookup = &app->visit.lookup;
@@ -336,10 +337,10 @@ static void open_slip(struct app *app, const char *number, const char *token,
     lookup->shown = SHOWN_NOT_NOW;
     lookup->is_recorded = false;
     lookup->code_issued_at = code_issued_at;
-    lookup->slip_code[0] = '\0';
+    str_copy(lookup->slip_code, sizeof lookup->slip_code, code);
     lookup_guess_home(app);
     open_ticket(app, lookup->slip, lookup->slip_token, effects);
-    if (lookup->state == LOOKUP_FOUND && lookup_has_code(app)) {
+    if (code[0] == '\0' && lookup->state == LOOKUP_FOUND && lookup_has_code(app)) {
         slip_code_write_for_token(app->setup.store, find_keys(app), lookup->slip,
                                   lookup->slip_token, lookup->slip_code);
     }
@@ -347,7 +348,7 @@ static void open_slip(struct app *app, const char *number, const char *token,
 
 void lookup_number(struct app *app, const char *number, const char *token, struct effects *effects)
 {
-    open_slip(app, number, token, 0, effects);
+    open_slip(app, number, token, "", 0, effects);
 }
 
 /* The token proves the slip, and the slip has told the numbers of its other dates. */
@@ -574,8 +575,8 @@ static void finish_short(struct app *app, const struct short_code_hit *hit, stru
     wipe_memory(lookup->number, sizeof lookup->number);
     lookup->is_short_unknown = hit == NULL || !number_parse(hit->number, number);
     if (!lookup->is_short_unknown) {
-        open_slip(app, number, hit->token, hit->token[0] == '\0' ? hit->issued_at : 0, effects);
-        str_copy(lookup->slip_code, sizeof lookup->slip_code, code);
+        open_slip(app, number, hit->token, code, hit->token[0] == '\0' ? hit->issued_at : 0,
+                  effects);
         lookup->shown = SHOWN_SLIP;
         app_go(app, SCREEN_TICKET, number);
     } else if (lookup_wait_ms(app, TRIES_SHORT) <= 0) {

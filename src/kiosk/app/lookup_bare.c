@@ -1,8 +1,11 @@
 /* A ticket that was found without the code on its slip (core/staff/bare_number.h). */
+#include "kiosk/app/lookup_bare.h"
+
 #include <jansson.h>
 
 #include "base/str.h"
 #include "base/wipe.h"
+#include "core/domain/number.h"
 #include "core/staff/bare_number.h"
 #include "kiosk/app/screen.h"
 
@@ -17,11 +20,30 @@ const char *lookup_staff(const struct app *app)
     return clerk_is_in(clerk) ? clerk->member.id : "";
 }
 
+bool lookup_has_old_code(const struct app *app)
+{
+    const struct lookup *lookup = &app->visit.lookup;
+    uint32_t code = 0;
+    return lookup->code_issued_at != 0 && number_parse_short(lookup->slip_code, &code) &&
+           code == number_short(lookup->slip);
+}
+
+/* An old code checks in for an ordinary booking, which is the one ticket whose details it shows. */
+bool lookup_may_check_in(const struct app *app)
+{
+    const struct lookup *lookup = &app->visit.lookup;
+    return lookup->state == LOOKUP_FOUND &&
+           (!lookup->ticket.needs_code ||
+            (lookup_has_old_code(app) && !lookup->ticket.is_state_only));
+}
+
 struct number_claim lookup_find_claim(const struct app *app)
 {
     const struct lookup *lookup = &app->visit.lookup;
     if (lookup->code_issued_at != 0) {
-        return (struct number_claim){NUMBER_WITH_CODE, lookup->code_issued_at};
+        return (struct number_claim){lookup_has_old_code(app) ? NUMBER_WITH_OLD_CODE
+                                                              : NUMBER_WITH_CODE,
+                                     lookup->code_issued_at};
     }
     for (int i = 0; i < lookup->own.dates_n; i++) {
         if (str_equal(lookup->own.dates[i].lead, lookup->slip)) {
@@ -54,7 +76,7 @@ static struct number_rights find_rights(const struct app *app, const json_t *ans
         /* The hub allows a date of a scanned slip for a while, even to the next visitor. */
         rights.shows_details = json_is_true(json_object_get(answer, "details"));
         rights.may_move = json_is_true(json_object_get(answer, "may_move")) &&
-                          (claim.proof != NUMBER_ALONE || lookup_staff(app)[0] != '\0');
+                          (claim.proof > NUMBER_WITH_OLD_CODE || lookup_staff(app)[0] != '\0');
     } else if (!lookup_has_code(app)) {
         (void)bare_number_find_rights(app->setup.store, app->visit.lookup.ticket.number,
                                       lookup_staff(app), claim, &rights);

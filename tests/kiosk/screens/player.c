@@ -13,11 +13,13 @@
 #include "core/domain/calendar.h"
 #include "core/domain/code.h"
 #include "core/domain/number.h"
+#include "core/staff/slip_code.h"
 #include "core/store/ops/replica.h"
 #include "features/help_calls/call.h"
 #include "features/stats/snapshots/census.h"
 #include "kiosk/app/ring.h"
 #include "kiosk/app/screen.h"
+#include "lib/db/db.h"
 #include "lib/printer/slip.h"
 #include "service/sync/client.h"
 
@@ -491,6 +493,15 @@ static void dispute(struct player *player, const char *text)
     }
 }
 
+static void make_code_old(struct player *player, const char *text)
+{
+    (void)text;
+    db_run(store_db(player->world->store),
+           "UPDATE op SET body = replace(body, ',\"" SLIP_CODE_MARK "\":1', '')", "");
+    (void)snprintf(player->code, sizeof player->code, "%08u",
+                   (unsigned)number_short(player->number) % 100000000);
+}
+
 static const struct {
     const char *name;
     void (*play)(struct player *player, const char *text);
@@ -535,6 +546,7 @@ static const struct {
     {"machine", open_machine},
     {"disk", set_disk},
     {"dispute", dispute},
+    {"old-code", make_code_old},
     {"microphone", play_microphone},
     {"speech", play_speech},
     {"content", change_content},

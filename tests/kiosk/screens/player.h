@@ -35,6 +35,7 @@
  *   machine         staff have signed in and open the page about the machine
  *   disk N          megabytes free on it; full: it takes nothing any more
  *   dispute REASON  the hub has refused what was told last
+ *   old-code        the slips so far, and $short, become as release 0.8 printed them
  *   content KIND ID MEMBERS   an editor changes these members (JSON) of this object, or adds it;
  *                             null takes it away
  *   hire ROLE NAME [GRID…]   somebody of staff

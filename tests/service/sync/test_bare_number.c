@@ -20,13 +20,17 @@
     "\"optional\"},\"urgencies\":[{\"id\":\"urgent\",\"name\":\"U\",\"within\":{\"unit\":"         \
     "\"hours\",\"n\":72}}]," more "}],"
 
+#define HAIRCUTS                                                                                   \
+    "[\"series\",\"hair\",{\"id\":\"hair\",\"station\":\"demo\",\"name\":\"H\",\"repeat\":"        \
+    "{\"every\":\"day\"},\"starts\":\"15:00\",\"ends\":\"16:00\",\"capacity\":9}],"
+
 static const char content[] = REQUEST("harm",
                                       "\"name\":\"V\",\"confidential\":true,\"shown\":\"M\"")
     REQUEST("feedback", "\"name\":\"F\",\"fields\":[{\"id\":\"kind\",\"kind\":\"choice\","
                         "\"label\":\"K\",\"options\":[{\"id\":\"complaint\",\"name\":\"C\"}]}]")
         REQUEST("meet", "\"name\":\"M\"") REQUEST(
             "repair",
-            "\"name\":\"Repair\"") "[\"series\",\"talk\",{\"id\":\"talk\",\"station\":\"demo\",\"name\":\"T\",\"confidential\":true,"
+            "\"name\":\"Repair\"") HAIRCUTS "[\"series\",\"talk\",{\"id\":\"talk\",\"station\":\"demo\",\"name\":\"T\",\"confidential\":true,"
                                    "\"shown\":\"M\",\"repeat\":{\"every\":\"day\"},\"starts\":\"15:00\",\"ends\":\"16:00\","
                                    "\"capacity\":9,\"dates_max\":4}]";
 
@@ -204,7 +208,7 @@ static void test_a_discreet_request_is_moved_only_with_the_code(struct stage *s,
     CHECK_STR(move(s, OP_WITHDRAW, file(s, kind), "helper", "wang"), "withdrawn");
 }
 
-/* The member whom it is about can work out an old code, and is shown a plain one. */
+/* The member whom it is about is shown a plain code. */
 static void test_a_plain_code_does_not_withdraw_a_complaint(struct stage *s)
 {
     for (int is_old_kiosk = 0; is_old_kiosk < 2; is_old_kiosk++) {
@@ -260,7 +264,7 @@ static const char *ask_by_code(struct stage *s, const char *ticket)
     return arena_strdup(&s->arena, sync_client_ask_answer(kiosk->client));
 }
 
-/* These tickets are made as by release 0.8. */
+/* These tickets are made as by release 0.8, and the moves as by a kiosk of release 0.9. */
 static void test_a_second_kiosk_finds_a_code(struct stage *s)
 {
     const char *ticket = file(s, "repair");
@@ -271,6 +275,44 @@ static void test_a_second_kiosk_finds_a_code(struct stage *s)
     s->world.clock.wall += 31 * (instant)DAY_S;
     world_settle(&s->world);
     CHECK_STR(ask_by_code(s, ticket), "{\"number\":\"\"}");
+}
+
+/* Returns the hub's reason for refusing a move that the second kiosk makes with this proof. */
+static enum reason try_move(struct stage *s, enum op_kind kind, const char *ticket,
+                            const char *proof)
+{
+    struct verdict verdict;
+    move(s, kind, ticket, "proof", proof);
+    struct query *row = db_query(s->world.hub.store->db,
+                                 "SELECT data FROM op WHERE kind = ?1 ORDER BY n DESC LIMIT 1", "s",
+                                 op_kind_word(kind));
+    CHECK(query_next(row));
+    CHECK_INT(verdict_from_json(query_text(row, 0), &verdict), OK);
+    query_end(row);
+    return verdict.reason;
+}
+
+static void test_an_old_code_only_checks_in(struct stage *s)
+{
+    char date[DATE_TEXT_SIZE], booking[TICKET_SIZE];
+    day_number tomorrow = day_of_instant(s->world.clock.wall) + 1;
+    date_write(tomorrow, date);
+    link_book_with(&s->world.kiosks[0], arena_printf(&s->arena, "hair.%s", date), 1, "hub",
+                   ++s->phone, "", booking);
+    const char *confidential = book(s, 1, ""), *request = file(s, "repair");
+    CHECK_INT(try_move(s, OP_WITHDRAW, request, "old_code"), REASON_NOT_PROVEN);
+    operator_does(s, OP_TAKE, request, "");
+    operator_does(s, OP_DONE, request, ",\"note\":\"mended\"");
+    static const enum op_kind kinds[] = {OP_CONFIRM, OP_REOPEN, OP_RATE, OP_CANCEL};
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
+        CHECK_INT(try_move(s, kinds[i], kinds[i] == OP_CANCEL ? booking : request, "old_code"),
+                  REASON_NOT_PROVEN);
+    }
+    s->world.clock.wall = instant_of_day(tomorrow, 15 * HOUR_S);
+    world_settle(&s->world);
+    CHECK_INT(try_move(s, OP_CHECK_IN, confidential, "old_code"), REASON_NOT_PROVEN);
+    CHECK_INT(try_move(s, OP_CHECK_IN, booking, "none"), REASON_NOT_PROVEN);
+    CHECK_STR(move(s, OP_CHECK_IN, booking, "proof", "old_code"), "checked_in");
 }
 
 int main(void)
@@ -288,6 +330,7 @@ int main(void)
     test_a_confidential_booking(&stage);
     test_a_scan_opens_the_other_dates_of_its_slip(&stage);
     test_a_second_kiosk_finds_a_code(&stage);
+    test_an_old_code_only_checks_in(&stage);
     world_stop(&stage.world);
     arena_fini(&stage.arena);
     return check_done();

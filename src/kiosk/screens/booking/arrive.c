@@ -5,6 +5,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_status.h"
 #include "core/i18n/msg/bookings.h"
+#include "kiosk/app/lookup_bare.h"
 #include "kiosk/layout/who_came.h"
 #include "kiosk/screens/booking/sessions.h"
 
@@ -46,6 +47,7 @@ static bool has_state(const struct lookup_ticket *ticket, enum booking_status st
 static bool is_in_time(const struct app *app)
 {
     struct ticket_reading reading = holder_read(app);
+    reading.may_move = lookup_may_check_in(app);
     return !app->setup.has_lost_time && ticket_offers(&reading, HOLDER_ARRIVE);
 }
 
@@ -227,7 +229,7 @@ static void put_party(const struct canvas *canvas, struct column *column, bool w
             column_rows(column, &row, 1);
         }
     }
-    if (may_send(canvas->app) && !ticket->needs_code) {
+    if (may_send(canvas->app) && lookup_may_check_in(canvas->app)) {
         who_came_put_answers(canvas, column, party, was_sent && submission->intent.move.party != 0,
                              submission->state == SUBMISSION_SENT);
     }

@@ -16,6 +16,7 @@
 #include "core/i18n/msg/tickets.h"
 #include "core/i18n/phrase.h"
 #include "features/wall/content.h"
+#include "kiosk/app/lookup_bare.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/layout/aloud.h"
 #include "kiosk/layout/answers.h"
@@ -106,6 +107,9 @@ void ticket_put_state_only(const struct canvas *canvas, struct column *column, c
                                                 .type = TYPE_TITLE});
     } else {
         how.title = T(canvas, MSG_SLIP_CODE_TO_CHANGE);
+    }
+    if (lookup_has_old_code(canvas->app)) {
+        how.title = T(canvas, MSG_SLIP_CODE_OLD);
     }
     column_banner(column, &how);
 }
