@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <sys/timex.h>
 #include <time.h>
 
 #include <sodium.h>
@@ -56,12 +57,25 @@ static instant battery(void *ctx)
     return (instant)strtoll(seconds, NULL, 10);
 }
 
-/* systemd-timesyncd touches this file at each answer of its server, about twice an hour. */
+/* Every time daemon tells the kernel how wrong the clock may be. The kernel resets that estimate to
+ * its limit whenever the clock is set, so a lower one is later than any leap. It is about the
+ * kernel's own clock, and says nothing of one that a preloaded library has shifted. */
+static bool kernel_has_network_time(instant now)
+{
+    enum { UNSYNCHRONISED_US = 16 * 1000 * 1000 };
+    struct timex kernel = {0};
+    return adjtimex(&kernel) >= 0 && kernel.maxerror < UNSYNCHRONISED_US &&
+           llabs((instant)kernel.time.tv_sec - now) < MINUTE_S;
+}
+
+/* The kiosk's unit may not ask the kernel. But systemd-timesyncd touches this file at each answer
+ * of its server, about twice an hour. */
 static bool has_network_time(void *ctx, instant since)
 {
     struct stat file;
-    return stat("/run/systemd/timesync/synchronized", &file) == 0 &&
-           file.st_mtime > since - HOUR_S && file.st_mtime < wall(ctx) + HOUR_S;
+    return kernel_has_network_time(wall(ctx)) ||
+           (stat("/run/systemd/timesync/synchronized", &file) == 0 &&
+            file.st_mtime > since - HOUR_S && file.st_mtime < wall(ctx) + HOUR_S);
 }
 
 static void kernel_random(void *ctx, void *out, size_t len)

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/timex.h>
 
 #include "base/str.h"
 #include "core/crypto/hub_data.h"
@@ -91,12 +90,10 @@ static const char *format_time(struct doctor *doctor, instant at)
 
 static void check_time_server(struct doctor *doctor)
 {
-    /* The kernel's error estimate stays at this limit while no time server corrects the clock. */
-    enum { UNSYNCHRONISED_US = 16 * 1000 * 1000 };
-    struct timex kernel = {0};
+    const struct env *env = &doctor->ctl.env;
     const char *now = format_time(doctor, doctor->now);
     begin(doctor, HEALTH_CLOCK, "time server");
-    if (adjtimex(&kernel) < 0 || kernel.maxerror >= UNSYNCHRONISED_US) {
+    if (!env->has_network_time(env->ctx, doctor->now)) {
         report(doctor, HEALTH_WARNING, TEXT(doctor, MSG_DOCTOR_CLOCK_FREE, now),
                PLAIN(doctor, MSG_DOCTOR_CLOCK_DO));
     } else {

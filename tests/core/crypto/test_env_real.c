@@ -2,6 +2,7 @@
  * nothing, as every implementation of BLAKE2b-256 gives it. */
 #include <stdint.h>
 #include <string.h>
+#include <sys/timex.h>
 #include <time.h>
 
 #include "base/str.h"
@@ -15,6 +16,42 @@ static void check_hash(const struct env *env, const char *text, const char *expe
     env->hash(env->ctx, text, strlen(text), hash);
     hex_encode(hash, sizeof hash, hex);
     CHECK_STR(hex, expected);
+}
+
+/* A test cannot have a time daemon tell the kernel anything, so this stands in for its answer. */
+static struct timex kernel;
+static int kernel_state;
+
+int __wrap_adjtimex(struct timex *out);
+int __wrap_adjtimex(struct timex *out)
+{
+    CHECK_INT(out->modes, 0);
+    *out = kernel;
+    return kernel_state;
+}
+
+static void check_network_time(const struct env *env)
+{
+    enum { LIMIT_US = 16000000 };
+    static const struct {
+        int state;
+        long error_us, behind_s;
+        bool has_time;
+    } cases[] = {
+        {TIME_OK, 500, 0, true},
+        {TIME_ERROR, 40000, 0, true}, /* chrony without rtcsync */
+        {TIME_ERROR, LIMIT_US, 0, false},
+        {TIME_OK, 500, 400 * DAY_S, false},
+        {-1, 0, 0, false},
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        instant now = env->wall(env->ctx);
+        kernel = (struct timex){.maxerror = cases[i].error_us,
+                                .time.tv_sec = now - cases[i].behind_s};
+        kernel_state = cases[i].state;
+        /* The leap lies in the future, so that this machine's timesyncd cannot vouch for it. */
+        CHECK_INT(env->has_network_time(env->ctx, now + DAY_S), cases[i].has_time);
+    }
 }
 
 int main(void)
@@ -31,6 +68,8 @@ int main(void)
     nanosleep(&(struct timespec){.tv_nsec = 20000000}, NULL);
     int64_t passed = env.mono_ms(env.ctx) - before;
     CHECK(passed >= 19 && passed < 20000);
+
+    check_network_time(&env);
 
     unsigned char a[32];
     unsigned char b[32];
