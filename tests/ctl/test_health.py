@@ -268,6 +268,8 @@ class HealthTest(TableTest):
                  "fault number", self.set_vitals),
             Case("kiosk", "paused", "warning", lambda: self.set_vitals(paused=True),
                  "back into service", self.set_vitals),
+            Case("kiosk", "no_security_updates", "warning",
+                 lambda: self.set_vitals(no_security_updates=True), "MIRROR", self.set_vitals),
             Case("kiosk", "unused", "warning",
                  lambda: self.set_vitals(touched_at=int(clocks.now().timestamp()) - 15 * DAY_S),
                  "visitors can find it", self.set_vitals),

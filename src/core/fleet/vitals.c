@@ -35,6 +35,7 @@ void vitals_put(const struct vitals *vitals, struct buf *out)
     buf_puts(out, vitals->has_sound_failed ? ",\"sound_failed\":true" : "");
     buf_puts(out, vitals->has_microphone_failed ? ",\"microphone_failed\":true" : "");
     buf_puts(out, vitals->has_recogniser_failed ? ",\"recogniser_failed\":true" : "");
+    buf_puts(out, vitals->lacks_security_updates ? ",\"no_security_updates\":true" : "");
     buf_puts(out, vitals->is_mute ? ",\"mute\":true" : "");
     buf_puts(out, vitals->is_deaf ? ",\"deaf\":true" : "");
     buf_puts(out, vitals->recognises ? ",\"recognises\":true" : "");
@@ -111,6 +112,7 @@ bool vitals_take(const json_t *object, struct vitals *out)
     out->has_sound_failed = json_is_true(json_object_get(object, "sound_failed"));
     out->has_microphone_failed = json_is_true(json_object_get(object, "microphone_failed"));
     out->has_recogniser_failed = json_is_true(json_object_get(object, "recogniser_failed"));
+    out->lacks_security_updates = json_is_true(json_object_get(object, "no_security_updates"));
     out->is_mute = json_is_true(json_object_get(object, "mute"));
     out->is_deaf = json_is_true(json_object_get(object, "deaf"));
     out->recognises = json_is_true(json_object_get(object, "recognises"));
@@ -146,6 +148,7 @@ bool vitals_differ(const struct vitals *a, const struct vitals *b)
            a->crashed_at != b->crashed_at || a->lacks_syllables != b->lacks_syllables ||
            a->has_sound_failed != b->has_sound_failed || a->is_mute != b->is_mute ||
            a->is_deaf != b->is_deaf || a->recognises != b->recognises ||
+           a->lacks_security_updates != b->lacks_security_updates ||
            a->has_microphone_failed != b->has_microphone_failed ||
            a->has_recogniser_failed != b->has_recogniser_failed;
 }

@@ -44,6 +44,7 @@ struct vitals {
     bool has_sound_failed;               /* at its last use the loudspeaker did not open */
     bool has_microphone_failed;          /* at its last use it did not open, or gave no signal */
     bool has_recogniser_failed;          /* the server of --recogniser */
+    bool lacks_security_updates;         /* features/updates/security_updates.h */
     bool is_mute;                        /* It offers no reading aloud. */
     bool is_deaf;                        /* It offers no voice notes. */
     bool recognises;                     /* It offers the voice search. */

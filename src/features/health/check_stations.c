@@ -265,6 +265,15 @@ static void check_kiosk(void *ctx, const struct fleet_status *status)
                                                   .what = health_say(MSG_HEALTH_KIOSK_PAUSED),
                                                   .remedy = health_say(MSG_HEALTH_PAUSED_DO)});
     }
+    /* Staff can do nothing about this, so it is not among the kiosk's troubles that they see. */
+    if (has_vitals && vitals.lacks_security_updates) {
+        add_kiosk(&check, (struct health_finding){.level = HEALTH_WARNING,
+                                                  .trouble = "no_security_updates",
+                                                  .what = health_say(MSG_TROUBLE_UNPATCHED),
+                                                  .remedy = health_say(MSG_TROUBLE_UNPATCHED_DO),
+                                                  .audience = HEALTH_TECHNICIANS,
+                                                  .is_event = true});
+    }
     if (health->n == before) {
         check_use(&check);
     }

@@ -16,6 +16,7 @@
 #include "features/backup_copies/handover.h"
 #include "features/backup_copies/holder.h"
 #include "features/updates/fetcher.h"
+#include "features/updates/security_updates.h"
 #include "kiosk/link/link_distance.h"
 #include "kiosk/link/link_line.h"
 #include "kiosk/link/link_route.h"
@@ -306,6 +307,8 @@ static void take_code_and_vitals(struct link *self)
         self->open_ask = 0;
     }
     vitals.disk_free = file_disk_free(setup->dir);
+    vitals.lacks_security_updates =
+        security_updates_are_overdue("", setup->env->wall(setup->env->ctx));
     memcpy(vitals.address, self->route.own_address, sizeof vitals.address);
     sync_client_set_vitals(self->client, &vitals);
     sync_client_set_remote(self->client, setup->remote);

@@ -1,0 +1,57 @@
+#include "features/updates/security_updates.h"
+
+#include <dirent.h>
+#include <fnmatch.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/arena.h"
+#include "base/file.h"
+#include "base/later.h"
+
+enum { SOURCES_MAX = 4096 };
+
+/* Returns when the image's settings first named the present mirror, or 0 if they name none. */
+static instant find_mirror_named_at(const char *root, struct arena *arena)
+{
+    const char *path = arena_printf(arena, "%s/etc/apt/sources.list", root);
+    char *text = NULL;
+    size_t len = 0;
+    struct stat file;
+    bool has_mirror = file_read(arena, path, SOURCES_MAX, &text, &len) == OK &&
+                      strstr(text, "\ndeb ") != NULL && stat(path, &file) == 0;
+    return has_mirror ? file.st_mtime : 0;
+}
+
+/* APT gives a list the time that it has on the mirror. Returns 0 if there is none. */
+static instant find_newest_list(const char *root, struct arena *arena)
+{
+    DIR *folder = opendir(arena_printf(arena, "%s/var/lib/apt/lists", root));
+    instant newest = 0;
+    if (folder == NULL) {
+        return 0;
+    }
+    for (const struct dirent *entry; (entry = readdir(folder)) != NULL;) {
+        struct stat file;
+        if (fnmatch("*-security_*Release", entry->d_name, 0) == 0 &&
+            fstatat(dirfd(folder), entry->d_name, &file, 0) == 0) {
+            newest = later_of(newest, file.st_mtime);
+        }
+    }
+    closedir(folder);
+    return newest;
+}
+
+bool security_updates_are_overdue(const char *root, instant now)
+{
+    struct arena arena = {0};
+    bool is_image = access(arena_printf(&arena, "%s/usr/local/lib/yizhan-image", root), F_OK) == 0;
+    instant since = is_image ? find_mirror_named_at(root, &arena) : 0;
+    if (since != 0) {
+        instant listed_at = find_newest_list(root, &arena);
+        since = listed_at != 0 ? listed_at : since;
+    }
+    arena_fini(&arena);
+    return since != 0 && now - since > SECURITY_UPDATES_OVERDUE_DAYS * (instant)DAY_S;
+}

@@ -1,0 +1,1 @@
+yizhan_test(test_security_updates SOURCES test_security_updates.c LINKS features)
