@@ -8,11 +8,28 @@
 #include "core/i18n/msg/administration.h"
 #include "core/i18n/msg/backups.h"
 #include "core/i18n/msg/staff.h"
+#include "core/staff/member.h"
 #include "features/health/dismissal.h"
 #include "hub/web/administration/administration.h"
 
 /* More warnings than this are folded away. */
 enum { WARNINGS_OPEN_MAX = 2 };
+
+/* A hub may have no such manager, and only the technician can then appoint one. */
+static const char *name_who_may_download(const struct turn *turn, const struct html *html)
+{
+    struct member *all = NULL;
+    size_t accounts = member_list_all(turn->store, "", html->arena, &all), n = 0;
+    const char **names = arena_array(html->arena, accounts, sizeof *names);
+    for (size_t i = 0; i < accounts; i++) {
+        if (all[i].is_active && admin_may_download(turn->store, &all[i])) {
+            names[n++] = all[i].name;
+        }
+    }
+    return n == 0 ? text_get(html->lang, MSG_BACKUP_NOBODY_MAY)
+                  : text_fmt(html->arena, html->lang, MSG_BACKUP_ASK_MANAGER,
+                             text_join(html->arena, html->lang, names, n));
+}
 
 struct health findings_judge(const struct turn *turn, const struct html *html, unsigned parts)
 {
@@ -26,9 +43,14 @@ struct health findings_judge(const struct turn *turn, const struct html *html, u
     health_judge(&health,
                  turn->member.role == MEMBER_HEAD ? parts : parts & ~(unsigned)HEALTH_OF_FEATURES);
     /* The only page that findings lead to is the backup's, which not every manager may open. */
-    if (!admin_may_download(turn->store, &turn->member) || turn->session->phone[0] != '\0') {
-        for (size_t i = 0; i < health.n; i++) {
-            health.findings[i].page = NULL;
+    bool may_download = admin_may_download(turn->store, &turn->member);
+    for (size_t i = 0; i < health.n; i++) {
+        struct health_finding *one = &health.findings[i];
+        if (one->page != NULL && !may_download) {
+            one->remedy.in[html->lang] = name_who_may_download(turn, html);
+        }
+        if (!may_download || turn->session->phone[0] != '\0') {
+            one->page = NULL;
         }
     }
     return health;
