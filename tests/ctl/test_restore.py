@@ -319,16 +319,21 @@ class Sqlite(Scene):
         self.assertIn("the journal cannot be written", self.hub.get("/healthz")[1])
 
     def test_a_loss_is_counted_if_the_replaced_database_can_be_read(self):
+        self.hub.ctl("staff", "add", "--id", "li", "--name", "李姐", "--role", "head",
+                     "--all-stations")
         self.hub.ctl("backup", "copy.db")
         self.book()
         self.book()
         self.hub.stop()
         self.assertNotIn("LOST", self.hub.ctl("restore", "copy.db"))
         self.assertEqual((self.booked(), self.loss()), (2, [0] * 7))
+        self.assertNotIn("unconfirmed", self.hub.ctl("staff", "list"))
         self.assertRegex(self.hub.ctl("restore", "copy.db", "--no-journal"),
                          "LOST: (.*\n)+ +2 bookings by phone")
         self.assertEqual(self.loss()[3:6], [1, 2, 0])
+        self.assertIn("unconfirmed", self.hub.ctl("staff", "list"))
         self.assertIn("an earlier restore may have lost", self.hub.ctl("restore", "copy.db"))
+        self.assertIn("unconfirmed", self.hub.ctl("staff", "list"))
         self.assertEqual(self.loss()[3:6], [1, 2, 0])
 
         # Restoring what was set aside takes the mistake back, and keeps what was done since.
@@ -339,6 +344,18 @@ class Sqlite(Scene):
         self.assertNotRegex(self.hub.ctl("restore", str(aside)), "LOST|earlier restore|missing")
         self.assertEqual((self.booked(), self.loss()), (2, [0] * 7))
         self.assertIn("since", self.hub.ctl("staff", "list"))
+        self.assertNotIn("unconfirmed", self.hub.ctl("staff", "list"))
+
+    def test_accounts_wait_even_if_only_seconds_may_be_missing(self):
+        self.hub.ctl("staff", "add", "--id", "li", "--name", "李姐", "--role", "head",
+                     "--all-stations")
+        self.hub.ctl("backup", "copy.db")
+        self.book()
+        self.hub.stop()
+        self.hub.ctl("staff", "end", "--id", "li")  # The journal does not learn of it.
+        Path(self.hub.db).unlink()
+        self.assertIn("NO RECORDS", self.hub.ctl("restore", "copy.db"))
+        self.assertRegex(self.hub.ctl("staff", "list"), "li .*unconfirmed")
 
     def test_a_restore_says_which_code_opens_later_backups(self):
         self.hub.ctl("backup", "copy.db")

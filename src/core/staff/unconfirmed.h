@@ -1,5 +1,5 @@
 /* Restricts staff accounts after a restore from a backup, until the operator confirms them. A
- * restore that may have lost more than an hour may have brought back an account that was ended.
+ * restore that may have lost any change may have brought back an account that was ended.
  * Every account is then unconfirmed until the operator confirms it or renews its badge. Its member
  * can sign in, and take alarms and care alerts as a greeter would, but reads no other records. The
  * state is a setting, so kiosks know it too. */

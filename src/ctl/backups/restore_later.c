@@ -31,6 +31,9 @@ struct later {
     bool has_parts;
     /* The backup contains every change that the previous restore reported as lost. */
     bool undoes_restore;
+    /* The backup was made before an earlier restore that may have lost changes, so it does not know
+     * which accounts have waited for confirmation since. */
+    bool predates_loss;
 };
 
 /* ---- replaying ---- */
@@ -127,8 +130,10 @@ static int replay_parts(struct restoring *r, struct store *store, const glob_t *
     remove_joined(r->joined);
     arena_fini(&arena);
     if (joined.unusable > 0) {
-        buf_printf(&r->said, "%zu of these %zu files were damaged or are another hub's\n",
-                   joined.unusable, n);
+        buf_printf(
+            &r->said,
+            "%zu of these %zu files were damaged, are another hub's, or need a later recovery code\n",
+            joined.unusable, n);
     }
     if (joined.has_gap || joined.unusable > 0) {
         buf_puts(&r->said, "the journal's copy is incomplete: fetch its files again, and restore "
@@ -358,14 +363,15 @@ static enum status note_loss(struct restoring *r, struct store *store, const cha
     if (loss.restored_at != 0) {
         name_newer_backup(r, now);
     }
-    bool has_gap = loss.restored_at != 0 && !later->has_journal && now - loss.from > HOUR_S;
+    bool has_new_loss = loss.restored_at != 0;
     keep_earlier(r, later->whole_until, &loss);
     if (loss.restored_at != 0 && !is_alone) {
         buf_puts(&r->said, "staff see these hours on their start page for a week; a resident whose "
                            "ticket is gone is asked to book or report again when she opens it\n");
     }
     enum status status = restore_loss_write(store, &loss);
-    return status == OK && has_gap ? doubt_accounts(r, store) : status;
+    bool may_lack_changes = has_new_loss || (loss.restored_at != 0 && later->predates_loss);
+    return status == OK && may_lack_changes ? doubt_accounts(r, store) : status;
 }
 
 /* ---- the records of backups ---- */
@@ -424,10 +430,14 @@ int restoring_replay_later(struct restoring *r, struct store *store, const char 
                            later.whole_until >= r->earlier_loss.to &&
                            later.whole_until <= r->earlier_loss.restored_at;
     later.has_all_of_live |= later.undoes_restore;
-    if (r->is_stranger || r->earlier_loss.restored_at == 0 || later.undoes_restore) {
-        struct restore_loss own;
-        r->earlier_loss = restore_loss_read(store, now, &own) ? own : (struct restore_loss){0};
+    struct restore_loss own;
+    if (!restore_loss_read(store, now, &own)) {
+        own = (struct restore_loss){0};
     }
+    if (r->is_stranger || r->earlier_loss.restored_at == 0 || later.undoes_restore) {
+        r->earlier_loss = own;
+    }
+    later.predates_loss = r->earlier_loss.restored_at != own.restored_at;
     int exit_status = replay_all(r, store, &later);
     if (exit_status == EXIT_SUCCESS &&
         (note_loss(r, store, live, &later, now) != OK || forget_last_backup(r, store) != OK ||

@@ -142,6 +142,7 @@ class UseTest(FormTest):
         self.miss()
         self.hub.stop()
         self.hub.ctl("restore", "--no-journal", backup)
+        self.hub.ctl("staff", "confirm")
         self.assertEqual(self.hub.report("use"), [])
         self.restart_hub()
         self.pass_night()

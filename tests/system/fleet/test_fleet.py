@@ -115,6 +115,7 @@ def back_up(hub):
 
 def restore(hub, copy, recovery_code):
     print(hub.ctl("restore", copy, "--recovery", "-", given=recovery_code + "\n"), end="")
+    hub.ctl("staff", "confirm")
 
 
 # ---- what visitors do ----

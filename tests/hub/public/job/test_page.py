@@ -296,6 +296,7 @@ class LinkTest(JobTest):
         self.hub.stop()
         self.stage.clocks.pass_s(5)
         self.hub.ctl("restore", *options, copy)
+        self.hub.ctl("staff", "confirm")
         self.hub.start()
         self.staff = self.sign_in_as(self.head)
 
