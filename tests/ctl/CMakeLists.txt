@@ -9,7 +9,7 @@ add_test(NAME ctl_help COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_D
 set_tests_properties(ctl_help PROPERTIES ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 yizhan_long_tests(ctl_help)
 
-foreach(name setup doctor next_steps remedies offsite sealed download missing_disk doubted_clock s3 kept published health health_messages alert_rules chinese)
+foreach(name setup doctor next_steps remedies offsite sealed replaced_code download missing_disk doubted_clock s3 kept published health health_messages alert_rules chinese)
   add_test(NAME ctl_${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)
   set_tests_properties(ctl_${name} PROPERTIES
     ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
@@ -24,5 +24,5 @@ yizhan_long_tests(ctl_restore)
 
 yizhan_sample(ctl_restore a_lost_machine_costs_only_what_was_not_sent
   everybody_learns_of_a_loss_and_of_what_to_do a_damaged_journal_is_set_aside_and_written_anew
-  the_kiosks_after_a_lost_machine)
+  the_kiosks_after_a_lost_machine accounts_wait_even_if_only_seconds_may_be_missing)
 yizhan_sample(ctl_offsite the_copy_opens_and_only_expired_ones_go)

@@ -56,6 +56,13 @@ class Download(Scene):
             Path(self.hub.db).write_text(create_database(self.postgres) + "\n")
         return self.hub.ctl("restore", str(file), "--recovery", self.code)
 
+    def check_who_is_named(self, manager):
+        """She manages one of two stations."""
+        today = manager.get("/counter").body.decode()
+        for check in "offsite", "recovery_code":
+            self.assertRegex(today, f'data-check="{check}".*请[^<]*wang[^<]*在“人员和设备”')
+        self.assertNotIn(PAGE, today)
+
     def test_a_download_counts_only_if_the_code_opens_it(self):
         badge = self.hire("wang", "head", "--all-stations")
         manager = self.sign_in_with(badge)
@@ -68,6 +75,7 @@ class Download(Scene):
         today = manager.get("/counter").body.decode()
         self.assertRegex(today, f'data-check="offsite".*href="{PAGE}"')
         self.assertNotIn('value="offsite', today)
+        self.check_who_is_named(other)
 
         page = manager.get(PAGE)
         self.assertIn(b"<html", manager.fill(page, "code", move="download").body)
@@ -81,13 +89,12 @@ class Download(Scene):
         self.assertEqual((self.trouble("offsite"), self.trouble("recovery_code")), (None, None))
         self.assertEqual(self.hub.report("access", subject="backup")[0]["staff"], "wang")
 
-        # The code is replaced, so neither that download nor the hub's copy is of any use.
+        # The code is replaced, so that download no longer counts, and the hub has a new copy.
         earlier, self.code = self.code, self.hub.ctl("recovery", "--anew").strip()
         self.assertEqual(self.trouble("offsite"), "none")
         page = manager.get(PAGE)
         self.assertIn("以前的恢复码", manager.fill(page, "code", code=earlier).body.decode())
-        self.assertIn("还没有能下载的", manager.fill(page, "code", code=self.code).body.decode())
-        self.hub.ctl("backup", "next night.db")
+        self.assertIn("下载备份", manager.fill(page, "code", code=self.code).body.decode())
         self.book()
         self.wait_for_copy()
         whole = self.download(manager).read_bytes()
@@ -115,7 +122,6 @@ class Download(Scene):
         self.wait_for_copy()
         file = self.download(self.sign_in_with(badges["wang"]))
         self.hub.ctl("staff", "end", "--id", "gone")
-        self.stage.clocks.pass_s(2 * 3600)
         said = self.restore_from(file)
         self.assertEqual(re.findall(r"^    (\w+) \w+ \(head\)", said, re.M), ["gone", "wang"])
         self.assertRegex(self.hub.ctl("staff", "list"), "early .*, ended")

@@ -120,11 +120,19 @@ const char *backup_read_keys(int fd, struct arena *arena)
     return read_at(fd, text, len, sizeof stored) == OK ? text : "";
 }
 
-static struct seal_work *begin_work(const struct hub_keys *keys)
+/* `backup_key` may be NULL. */
+static void derive_key(struct seal_work *work, const struct hub_keys *hub,
+                       const unsigned char *backup_key)
 {
-    struct seal_work *work = xalloc(sizeof *work);
-    (void)crypto_kdf_derive_from_key(work->key, sizeof work->key, 1, "yzbackup", keys->box_secret);
-    return work;
+    unsigned char of_hub[sizeof work->key];
+    (void)crypto_kdf_derive_from_key(of_hub, sizeof of_hub, 1, "yzbackup", hub->box_secret);
+    if (backup_key == NULL) {
+        memcpy(work->key, of_hub, sizeof of_hub);
+    } else {
+        (void)crypto_generichash(work->key, sizeof work->key, of_hub, sizeof of_hub, backup_key,
+                                 KEY_SIZE);
+    }
+    keys_wipe(of_hub, sizeof of_hub);
 }
 
 static void end_work(struct seal_work *work)
@@ -149,9 +157,19 @@ static enum status push_all(struct seal_work *work, int from, int64_t data_len, 
     return status;
 }
 
-enum status backup_seal(const struct hub_keys *keys, const char *sealed_keys, const char *plain,
-                        int fd, int64_t at, struct backup_head *head)
+static enum status read_back(const struct backup_sealer *sealer, int fd, int64_t at)
 {
+    struct backup_opener opener = {*sealer->hub, {*sealer->lock}};
+    enum status status = backup_unseal(&opener, fd, at, -1);
+    keys_wipe(&opener, sizeof opener);
+    return status;
+}
+
+enum status backup_seal(const struct backup_sealer *sealer, const char *plain, int fd, int64_t at,
+                        struct backup_head *head)
+{
+    const struct recovery_lock *lock = sealer->lock;
+    const char *sealed_keys = sealer->sealed_keys != NULL ? sealer->sealed_keys : "";
     struct stored_head stored = {0};
     struct stat info = {0};
     size_t keys_len = strlen(sealed_keys);
@@ -159,11 +177,15 @@ enum status backup_seal(const struct hub_keys *keys, const char *sealed_keys, co
     if (from < 0) {
         return ERR_IO;
     }
-    struct seal_work *work = begin_work(keys);
+    struct seal_work *work = xalloc(sizeof *work);
+    derive_key(work, sealer->hub, lock->is_whole && lock->keys_n > 0 ? lock->keys[0] : NULL);
     enum status status = fstat(from, &info) == 0 ? OK : ERR_IO;
     memcpy(stored.title, titles[head->kind], TITLE_LEN);
-    memcpy(stored.hub, keys->sign_public, KEY_SIZE);
-    (void)hex_decode(head->lock, stored.lock, ID_BYTES);
+    memcpy(stored.hub, sealer->hub->sign_public, KEY_SIZE);
+    if (keys_len > 0) {
+        recovery_name_lock(lock->public_key, head->lock);
+        (void)hex_decode(head->lock, stored.lock, ID_BYTES);
+    }
     put_number(stored.made_at, head->made_at);
     put_number(stored.kept_until, head->kept_until);
     put_number(stored.keys_len, (int64_t)keys_len);
@@ -175,7 +197,7 @@ enum status backup_seal(const struct hub_keys *keys, const char *sealed_keys, co
     status = status == OK ? push_all(work, from, info.st_size, fd, at) : status;
     end_work(work);
     close(from);
-    status = status == OK ? backup_unseal(keys, fd, at, -1) : status;
+    status = status == OK ? read_back(sealer, fd, at) : status;
     status = status == OK ? backup_read_head(fd, at, head) : status;
     return status == OK || status == ERR_FULL ? status : ERR_IO;
 }
@@ -199,7 +221,32 @@ static enum status pull_all(struct seal_work *work, int64_t data_len, int fd, in
     return status;
 }
 
-enum status backup_unseal(const struct hub_keys *keys, int fd, int64_t at, int to)
+/* A wrong key fails at the first chunk, before anything is written. */
+static enum status pull_with_key(struct seal_work *work, const struct stored_head *stored, int fd,
+                                 int64_t at, int to)
+{
+    (void)crypto_secretstream_xchacha20poly1305_init_pull(&work->state, stored->stream, work->key);
+    return pull_all(work, take_number(stored->data_len), fd, at + (int64_t)work->front_len, to);
+}
+
+static enum status try_keys(struct seal_work *work, const struct backup_opener *opener,
+                            const struct stored_head *stored, int fd, int64_t at, int to)
+{
+    for (int i = 0; i < BACKUP_OPENER_LOCKS; i++) {
+        const struct recovery_lock *lock = &opener->locks[i];
+        for (size_t k = 0; k < lock->keys_n; k++) {
+            derive_key(work, &opener->hub, lock->keys[k]);
+            enum status status = pull_with_key(work, stored, fd, at, to);
+            if (status != ERR_PARSE) {
+                return status;
+            }
+        }
+    }
+    derive_key(work, &opener->hub, NULL);
+    return pull_with_key(work, stored, fd, at, to);
+}
+
+enum status backup_unseal(const struct backup_opener *opener, int fd, int64_t at, int to)
 {
     struct stored_head stored;
     struct backup_head head;
@@ -207,16 +254,14 @@ enum status backup_unseal(const struct hub_keys *keys, int fd, int64_t at, int t
     if (status != OK) {
         return status == ERR_IO ? ERR_IO : ERR_PARSE;
     }
-    if (memcmp(stored.hub, keys->sign_public, KEY_SIZE) != 0) {
+    if (memcmp(stored.hub, opener->hub.sign_public, KEY_SIZE) != 0) {
         return ERR_AUTH;
     }
-    struct seal_work *work = begin_work(keys);
+    struct seal_work *work = xalloc(sizeof *work);
     work->front_len = sizeof stored + (size_t)take_number(stored.keys_len);
     status = read_at(fd, work->front, work->front_len, at);
-    (void)crypto_secretstream_xchacha20poly1305_init_pull(&work->state, stored.stream, work->key);
     if (status == OK) {
-        status =
-            pull_all(work, take_number(stored.data_len), fd, at + (int64_t)work->front_len, to);
+        status = try_keys(work, opener, &stored, fd, at, to);
     }
     end_work(work);
     return status;

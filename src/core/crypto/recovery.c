@@ -8,10 +8,10 @@
 #include <sodium.h>
 
 #include "base/base32.h"
+#include "base/file.h"
 #include "base/str.h"
 #include "core/crypto/personal.h"
 
-#define LOCK_HEAD "yizhan recovery 1\n"
 #define SEALED_HEAD "yizhan sealed keys 1\n"
 
 enum { SECRET_SIZE = 16, CHECK_SIZE = 4, DIGITS = 32, GROUP = 4, ID_LEN = 16 };
@@ -84,26 +84,90 @@ static void lock_id(const unsigned char public_key[KEY_SIZE], char out[ID_LEN + 
     key_id(hash, out);
 }
 
-void recovery_format_lock(const unsigned char public_key[KEY_SIZE], char out[RECOVERY_LOCK_SIZE])
+void recovery_renew_lock(const struct env *env, const struct recovery *recovery,
+                         struct recovery_lock *lock)
 {
-    char hex[KEY_HEX_LEN + 1], id[ID_LEN + 1];
-    hex_encode(public_key, KEY_SIZE, hex);
-    lock_id(public_key, id);
-    snprintf(out, RECOVERY_LOCK_SIZE, LOCK_HEAD "%s\n%s\n", hex, id);
+    lock->keys_n += lock->keys_n < RECOVERY_KEYS_KEPT;
+    memmove(lock->keys + 1, lock->keys, (lock->keys_n - 1) * KEY_SIZE);
+    env->random(env->ctx, lock->keys[0], KEY_SIZE);
+    memcpy(lock->public_key, recovery->public_key, KEY_SIZE);
+    lock->is_whole = true;
 }
 
-bool recovery_parse_lock(const char *text, unsigned char public_key[KEY_SIZE])
+static size_t append_key(char text[RECOVERY_LOCK_SIZE], size_t len,
+                         const unsigned char key[KEY_SIZE])
 {
-    char hex[KEY_HEX_LEN + 1], again[RECOVERY_LOCK_SIZE];
-    if (!str_starts(text, LOCK_HEAD)) {
-        return false;
+    hex_encode(key, KEY_SIZE, text + len);
+    text[len + KEY_HEX_LEN] = '\n';
+    return len + KEY_HEX_LEN + 1;
+}
+
+/* The lines are a title, the public key, the backup keys and a check. Version 1 has no backup
+ * keys, and its check is the lock's id. */
+void recovery_format_lock(const struct recovery_lock *lock, char out[RECOVERY_LOCK_SIZE])
+{
+    char check[ID_LEN + 1];
+    size_t len = (size_t)snprintf(out, RECOVERY_LOCK_SIZE, RECOVERY_LOCK_TITLE "%d\n",
+                                  lock->keys_n == 0 ? 1 : 2);
+    len = append_key(out, len, lock->public_key);
+    for (size_t i = 0; i < lock->keys_n; i++) {
+        len = append_key(out, len, lock->keys[i]);
     }
-    snprintf(hex, sizeof hex, "%.*s", KEY_HEX_LEN, text + strlen(LOCK_HEAD));
-    if (!hex_decode(hex, public_key, KEY_SIZE)) {
-        return false;
+    if (lock->keys_n == 0) {
+        lock_id(lock->public_key, check);
+    } else {
+        unsigned char hash[KEY_SIZE];
+        derive("yizhan recovery lock 2", (const unsigned char *)out, len, hash);
+        key_id(hash, check);
     }
-    recovery_format_lock(public_key, again);
-    return str_equal(text, again) && box_key_is_usable(public_key);
+    (void)snprintf(out + len, RECOVERY_LOCK_SIZE - len, "%s\n", check);
+}
+
+static bool take_key(const char *text, size_t at, unsigned char out[KEY_SIZE])
+{
+    char hex[KEY_HEX_LEN + 1];
+    (void)snprintf(hex, sizeof hex, "%.*s", KEY_HEX_LEN, at < strlen(text) ? text + at : "");
+    bool is_key = hex_decode(hex, out, KEY_SIZE);
+    keys_wipe(hex, sizeof hex);
+    return is_key;
+}
+
+/* Each key is read at its own offset, so that a changed byte costs only one of them. */
+void recovery_parse_lock(const char *text, struct recovery_lock *out)
+{
+    char again[RECOVERY_LOCK_SIZE];
+    size_t at = strlen(RECOVERY_LOCK_TITLE "2\n");
+    *out = (struct recovery_lock){.is_whole = false};
+    bool has_public_key = take_key(text, at, out->public_key);
+    for (int i = 0; i < RECOVERY_KEYS_KEPT; i++) {
+        at += KEY_HEX_LEN + 1;
+        out->keys_n += take_key(text, at, out->keys[out->keys_n]);
+    }
+    recovery_format_lock(out, again);
+    out->is_whole = has_public_key && str_equal(text, again) && box_key_is_usable(out->public_key);
+    keys_wipe(again, sizeof again);
+}
+
+enum status recovery_read_lock(const char *path, struct recovery_lock *out)
+{
+    struct arena arena = {0};
+    char *text = NULL;
+    size_t len = 0;
+    enum status status = file_read(&arena, path, RECOVERY_LOCK_SIZE, &text, &len);
+    recovery_parse_lock(status == OK ? text : "", out);
+    arena_wipe(&arena);
+    arena_fini(&arena);
+    return status == OK && !out->is_whole ? ERR_PARSE : status;
+}
+
+bool recovery_lock_follows(const struct recovery_lock *later, const struct recovery_lock *earlier)
+{
+    for (size_t i = 1; i < later->keys_n && earlier->keys_n > 0; i++) {
+        if (memcmp(later->keys[i], earlier->keys[0], KEY_SIZE) == 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void recovery_make_pass(const unsigned char public_key[KEY_SIZE],

@@ -1,4 +1,6 @@
 /* backup. */
+#include "ctl/backups/backup.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -29,7 +31,9 @@ struct backing_up {
     struct ctl ctl;
     const char *target;
     bool is_forced;
+    bool is_only_copy; /* It serves only to begin the kiosks' copy, and is not kept. */
     struct hub_keys keys;
+    struct recovery_lock recovery;
     struct buf sealed_keys;
     struct backup_head head;
     struct journal_mark mark; /* The backup has everything up to there. */
@@ -40,12 +44,22 @@ struct backing_up {
 };
 
 /* For status and /metrics. The copy is good without it. */
+static enum status record_backup(const struct backing_up *b, struct store *store, bool has_keys)
+{
+    instant now = b->ctl.env.wall(b->ctl.env.ctx);
+    enum status status = OK;
+    if (!b->is_only_copy) {
+        status = backup_note_keys(store, now, has_keys);
+        status = status == OK ? gauges_note_backup(store, now) : status;
+    }
+    return status == OK && b->copy.id[0] != '\0' ? backup_copy_write(store, &b->copy) : status;
+}
+
 static void note_backup(const struct backing_up *b, bool has_keys)
 {
     const struct hub_place *place = &b->place;
     const struct env *env = &b->ctl.env;
     char why[CTL_WHY_SIZE] = "";
-    instant now = env->wall(env->ctx);
     struct store *store = NULL;
     struct store_options options = {.mechanisms = mechanisms,
                                     .path = place->db,
@@ -55,8 +69,7 @@ static void note_backup(const struct backing_up *b, bool has_keys)
                                     .leaves_log = true,
                                     .older = STORE_OLDER_STAYS};
     if (store_open(&options, &store, why, sizeof why) != OK ||
-        backup_note_keys(store, now, has_keys) != OK || gauges_note_backup(store, now) != OK ||
-        (b->copy.id[0] != '\0' && backup_copy_write(store, &b->copy) != OK)) {
+        record_backup(b, store, has_keys) != OK) {
         ctl_tell(
             "%s: warning: %s cannot be written, so yizhanctl status will not show this backup\n",
             place->program->name, place->db);
@@ -150,21 +163,40 @@ static void begin_copy(struct backing_up *b, int backup)
     (void)str_copy(b->copy.lock, sizeof b->copy.lock, b->head.lock);
 }
 
+static int pack_keys(struct backing_up *b)
+{
+    char path[PATH_MAX];
+    enum status status = backup_lock_load(b->place.db, &b->recovery);
+    if (status == OK) {
+        return sealed_pack(&b->place, &b->ctl.env, b->target, &b->recovery, &b->sealed_keys);
+    }
+    if (status == ERR_NOT_FOUND) {
+        return EXIT_SUCCESS;
+    }
+    place_name_recovery(&b->place, path);
+    return ctl_fail(b->place.program,
+                    "%s was saved without the hub's keys: %s is damaged or cannot be read; create "
+                    "a new code with yizhanctl recovery --anew",
+                    b->target, path);
+}
+
 /* A copy whose keys could not be packed is still saved, but the command fails. */
 static int seal(struct backing_up *b, int fd)
 {
-    int exit_status = sealed_pack(&b->place, &b->ctl.env, b->target, &b->sealed_keys, b->head.lock);
+    int exit_status = pack_keys(b);
     bool has_keys = b->sealed_keys.len > 0;
-    enum status status =
-        backup_seal(&b->keys, has_keys ? b->sealed_keys.data : "", b->plain, fd, 0, &b->head);
+    const struct backup_sealer sealer = {&b->keys, &b->recovery, b->sealed_keys.data};
+    enum status status = backup_seal(&sealer, b->plain, fd, 0, &b->head);
     unlink(b->plain);
     status = status == OK ? file_move(b->part, b->target) : status;
     if (status != OK) {
         return refuse_target(b, status);
     }
-    ctl_say("%s is %s copy of %s\n", b->target, b->is_forced ? "an unchecked" : "a checked",
-            b->place.db);
-    if (exit_status == EXIT_SUCCESS) {
+    if (!b->is_only_copy) {
+        ctl_say("%s is %s copy of %s\n", b->target, b->is_forced ? "an unchecked" : "a checked",
+                b->place.db);
+    }
+    if (!b->is_only_copy && exit_status == EXIT_SUCCESS) {
         exit_status = sealed_write(&b->place, b->target, &b->sealed_keys);
     }
     if (has_keys && !b->is_forced && is_served(b)) {
@@ -204,13 +236,39 @@ static int write_backup(struct backing_up *b)
     if (fd < 0) {
         return refuse_target(b, errno == ENOSPC ? ERR_FULL : ERR_IO);
     }
-    b->head.kind = location_is_postgres(b->place.db) ? BACKUP_POSTGRES : BACKUP_SQLITE;
     b->head.made_at = b->ctl.env.wall(b->ctl.env.ctx);
     b->head.kept_until = find_expiry(b->head.made_at);
     int exit_status = copy_database(b);
     exit_status = exit_status == EXIT_SUCCESS ? seal(b, fd) : exit_status;
     close(fd);
     unlink(b->part);
+    return exit_status;
+}
+
+static int run(struct backing_up *b)
+{
+    int exit_status =
+        ctl_open(&b->ctl, b->place.program, b->place.db, CTL_AS_IT_IS, STORE_READ_ONLY);
+    b->head.kind = location_is_postgres(b->place.db) ? BACKUP_POSTGRES : BACKUP_SQLITE;
+    if (exit_status == EXIT_SUCCESS && (!b->is_only_copy || is_served(b))) {
+        exit_status = write_backup(b);
+    }
+    ctl_close(&b->ctl);
+    lock_release(b->lock);
+    buf_fini(&b->sealed_keys);
+    keys_wipe(&b->keys, sizeof b->keys);
+    keys_wipe(&b->recovery, sizeof b->recovery);
+    return exit_status;
+}
+
+int backup_renew_kiosks_copy(const struct hub_place *place)
+{
+    char target[PATH_MAX];
+    place_name_file(target, place->db, BACKUP_COPY_ENDING "-next");
+    unlink(target); /* of a command that was killed */
+    int exit_status = run(
+        &(struct backing_up){.place = *place, .target = target, .is_only_copy = true, .lock = -1});
+    unlink(target);
     return exit_status;
 }
 
@@ -227,8 +285,8 @@ int ctl_backup(int argc, char **argv)
         .name = "yizhanctl backup",
         .translate = ctl_translate,
         .purpose =
-            "Writes a verified copy of the database to FILE, sealed so that only the hub's key "
-            "opens it.\nIf a recovery code exists (see yizhanctl recovery), that code opens it "
+            "Writes a verified copy of the database to FILE, sealed with the hub's key and the "
+            "backup key\nin PATH.recovery. The recovery code (see yizhanctl recovery) opens it "
             "too, and the hub's\nencrypted keys are also written to FILE.key.sealed.",
         .options = options,
         .options_len = LEN,
@@ -247,13 +305,5 @@ int ctl_backup(int argc, char **argv)
                            .target = arguments[0],
                            .is_forced = values[FORCE] != NULL,
                            .lock = -1};
-    int exit_status = ctl_open(&b.ctl, &program, values[DB], CTL_AS_IT_IS, STORE_READ_ONLY);
-    if (exit_status == EXIT_SUCCESS) {
-        exit_status = write_backup(&b);
-    }
-    ctl_close(&b.ctl);
-    lock_release(b.lock);
-    buf_fini(&b.sealed_keys);
-    keys_wipe(&b.keys, sizeof b.keys);
-    return exit_status;
+    return run(&b);
 }

@@ -187,7 +187,7 @@ static int check_sealed(struct restoring *r, const char *recorded)
     /* A hub that was set up and never started has a recovery code, but no keys and no journal. */
     r->is_stranger |= here[0] == '\0' && r->first != 0 && access(r->journal, F_OK) != 0;
     r->has_others |= r->is_stranger;
-    r->sealed.replaces_lock = !str_equal(here, recorded);
+    sealed_choose_lock(&r->place, &r->sealed, str_equal(here, recorded));
     return EXIT_SUCCESS;
 }
 
@@ -497,7 +497,8 @@ static void name_files(struct restoring *r)
     snprintf(r->file_aside, sizeof r->file_aside, "%.*s" STORE_REPLACED "%.19s", PATH_MAX - 32,
              r->file, now);
     r->is_sealed = unseal_read_head(r->copy, &head);
-    r->unsealing = (struct unsealing){&r->place, &r->sealed, r->skips_parts ? NULL : r->joined, 0};
+    r->unsealing =
+        (struct unsealing){&r->place, &r->sealed, r->skips_parts ? NULL : r->joined, 0, NULL};
 }
 
 static int restore(struct restoring *r, const char *code)

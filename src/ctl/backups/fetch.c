@@ -79,18 +79,21 @@ static int listen_on(int port)
 static instant keep_good_segments(const struct fetching *f, int fd)
 {
     struct sealed sealed = {0};
-    struct hub_keys keys;
+    struct backup_opener opener = {.locks = {{0}}};
     struct backup_head head;
     instant until = 0;
     int64_t at = 0;
     bool has_keys = sealed_unpack(&f->recovery, f->part, &sealed) == OK &&
-                    hub_keys_parse(sealed.texts[SEALED_KEYS], &keys) == OK;
+                    hub_keys_parse(sealed.texts[SEALED_KEYS], &opener.hub) == OK;
+    if (has_keys) {
+        recovery_parse_lock(sealed.texts[SEALED_LOCK], &opener.locks[0]);
+    }
     while (has_keys && backup_read_head(fd, at, &head) == OK &&
-           backup_unseal(&keys, fd, at, -1) == OK) {
+           backup_unseal(&opener, fd, at, -1) == OK) {
         until = head.made_at;
         at += head.size;
     }
-    keys_wipe(&keys, sizeof keys);
+    keys_wipe(&opener, sizeof opener);
     sealed_close(NULL, &sealed);
     return ftruncate(fd, at) == 0 ? until : 0;
 }

@@ -15,6 +15,7 @@
 #include "core/store/disk/location.h"
 #include "core/store/journal/journal_part.h"
 #include "ctl/common/sealed.h"
+#include "features/backup_copies/copy.h"
 #include "lib/postgres/turn.h"
 
 /* The receipt of the last part that has arrived. */
@@ -145,27 +146,46 @@ int offsite_print_mark(struct ctl *ctl, const struct program *program)
     return exit_status;
 }
 
-static int seal_part(struct ctl *ctl, const struct hub_place *place, const char *path,
-                     const struct journal_mark *from, const struct journal_mark *to)
+static int write_part(struct ctl *ctl, const struct hub_place *place, const char *path,
+                      const struct backup_sealer *sealer, const struct journal_mark *from,
+                      const struct journal_mark *to)
 {
     char scratch[PATH_MAX];
-    struct hub_keys keys;
     int64_t at = 0;
-    if (place_open_keys(place, ctl, &keys) != EXIT_SUCCESS) {
-        return EXIT_FAILED;
-    }
     place_name_file(scratch, path, ".sealing");
     int fd = open(path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     enum status status = ERR_IO;
     if (fd >= 0) {
-        status = journal_part_seal(ctl->store, &keys, from, to, scratch, fd, &at);
+        status = journal_part_seal(ctl->store, sealer, from, to, scratch, fd, &at);
         close(fd);
     }
-    keys_wipe(&keys, sizeof keys);
     return status == OK ? EXIT_SUCCESS
            : status == ERR_NOT_FOUND
                ? OFFSITE_NO_BACKUP
                : ctl_fail(place->program, "%s cannot be written: %s", path, status_text(status));
+}
+
+/* A part carries the sealed keys, because it may continue a backup from before the code was
+ * replaced. The new code then opens both, even if no later backup has arrived. */
+static int seal_part(struct ctl *ctl, const struct hub_place *place, const char *path,
+                     const struct journal_mark *from, const struct journal_mark *to)
+{
+    struct hub_keys keys;
+    struct recovery_lock lock;
+    struct buf sealed_keys = {0};
+    (void)backup_lock_load(place->db, &lock);
+    int exit_status = place_open_keys(place, ctl, &keys);
+    if (exit_status == EXIT_SUCCESS && lock.is_whole && lock.keys_n > 0) {
+        exit_status = sealed_pack(place, &ctl->env, path, &lock, &sealed_keys);
+    }
+    if (exit_status == EXIT_SUCCESS) {
+        const struct backup_sealer sealer = {&keys, &lock, sealed_keys.data};
+        exit_status = write_part(ctl, place, path, &sealer, from, to);
+    }
+    buf_fini(&sealed_keys);
+    keys_wipe(&lock, sizeof lock);
+    keys_wipe(&keys, sizeof keys);
+    return exit_status;
 }
 
 /* The first part is written even if it is empty, because it shows which backup is continued. */

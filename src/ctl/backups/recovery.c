@@ -5,15 +5,19 @@
 
 #include "base/file.h"
 #include "core/crypto/env_real.h"
+#include "core/store/disk/location.h"
+#include "ctl/backups/backup.h"
 #include "ctl/common/ctl.h"
 #include "ctl/common/sealed.h"
+#include "ctl/machine/hub_service.h"
 #include "lib/printer/escpos.h"
 
-enum { DB, ANEW, PRINTER, LEN };
+enum { DB, KEY, ANEW, PRINTER, LEN };
 
 static const struct program_option options[LEN] = {
     [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
-    [ANEW] = {"--anew", NULL, "replace the code; earlier backups still need the earlier code",
+    [KEY] = {"--key", "FILE", "the hub's key file (default: PATH.key)", OPTION_OPTIONAL},
+    [ANEW] = {"--anew", NULL, "replace the code and the backup key, and back up at once",
               OPTION_OPTIONAL},
     [PRINTER] = {"--printer", "URI", "also print the code on this printer", OPTION_OPTIONAL},
 };
@@ -22,8 +26,8 @@ static const struct program program = {
     .translate = ctl_translate,
     .purpose = "Creates a recovery code and shows it once; write it down. Later backups include "
                "the hub's keys,\n"
-               "encrypted so that only this code opens them. PATH.recovery holds only the public "
-               "key.",
+               "encrypted so that only this code opens them. PATH.recovery holds its public key "
+               "and the backup keys.",
     .options = options,
     .options_len = LEN,
 };
@@ -49,17 +53,36 @@ static int print_slip(const char *uri, const char *code, instant now)
     return exit_status;
 }
 
+/* Makes a code, and writes the lock that follows the one at `path` to the file `fresh`. */
+static int write_next_lock(const struct hub_place *place, const struct env *env, const char *path,
+                           const char *fresh, char code[RECOVERY_CODE_SIZE])
+{
+    char text[RECOVERY_LOCK_SIZE];
+    struct recovery recovery;
+    struct recovery_lock lock;
+    if (recovery_read_lock(path, &lock) == ERR_IO) {
+        return ctl_fail(place->program,
+                        "%s cannot be read, and earlier backups need the keys in it: run this "
+                        "command as root, or move the file away if it is damaged",
+                        path);
+    }
+    recovery_make_code(env, code, &recovery);
+    recovery_renew_lock(env, &recovery, &lock);
+    recovery_format_lock(&lock, text);
+    int exit_status = place_write_file(place, fresh, text);
+    keys_wipe(&recovery, sizeof recovery);
+    keys_wipe(&lock, sizeof lock);
+    keys_wipe(text, sizeof text);
+    return exit_status;
+}
+
 /* A code counts only once somebody has it: an earlier one stays until then. */
 int ctl_make_recovery_code(const struct hub_place *place, const struct env *env, const char *path,
                            const char *uri)
 {
-    char code[RECOVERY_CODE_SIZE], lock[RECOVERY_LOCK_SIZE], fresh[PATH_MAX];
-    struct recovery recovery;
-    recovery_make_code(env, code, &recovery);
-    recovery_format_lock(recovery.public_key, lock);
-    keys_wipe(&recovery, sizeof recovery);
+    char code[RECOVERY_CODE_SIZE], fresh[PATH_MAX];
     place_name_file(fresh, path, ".new");
-    int exit_status = place_write_file(place, fresh, lock);
+    int exit_status = write_next_lock(place, env, path, fresh, code);
     if (exit_status == EXIT_SUCCESS && uri != NULL) {
         exit_status = print_slip(uri, code, env->wall(env->ctx));
     }
@@ -77,6 +100,38 @@ int ctl_make_recovery_code(const struct hub_place *place, const struct env *env,
     unlink(fresh);
     keys_wipe(code, sizeof code);
     return exit_status;
+}
+
+/* Until there is a backup under the new code, the kiosks' copy opens only with the earlier one. */
+static int back_up_at_once(const char *db, const char *given_key, const char *path)
+{
+    char key[PATH_MAX];
+    struct arena arena = {0};
+    struct hub_service service;
+    bool is_found = hub_service_find(db, given_key, &arena, &service) == OK;
+    place_find_key(key, db, is_found && service.conf_path != NULL ? service.key : given_key);
+    ctl_tell("%s: this code is not shown again: write it down, and lock it away separately from "
+             "the backups. The earlier code opens no backup that is made from now on\n",
+             program.name);
+    if (location_is_postgres(db)) {
+        ctl_tell("%s: copy %s to every other hub of this database, which would otherwise go on "
+                 "using the earlier code\n",
+                 program.name, path);
+    }
+    /* A backup that is under way has the earlier key, so the unit is restarted. */
+    bool is_done = service.has_systemd
+                       ? hub_service_control(&service, "restart", UNIT_BACKUP)
+                       : backup_renew_kiosks_copy(&(struct hub_place){&program, db, key}) == 0;
+    arena_fini(&arena);
+    if (!is_done) {
+        return ctl_fail(&program, "the new code is valid, but the backup has failed: keep the "
+                                  "earlier code too, and run yizhanctl doctor");
+    }
+    if (!service.has_systemd) {
+        ctl_tell("%s: now make a backup in your usual place: yizhanctl backup FILE\n",
+                 program.name);
+    }
+    return EXIT_SUCCESS;
 }
 
 int ctl_recovery(int argc, char **argv)
@@ -97,8 +152,7 @@ int ctl_recovery(int argc, char **argv)
         return ctl_fail(&program, "there is no database at %s: start the hub once", values[DB]);
     }
     place_name_file(path, values[DB], ".recovery");
-    bool had_one = access(path, F_OK) == 0;
-    if (had_one && values[ANEW] == NULL) {
+    if (access(path, F_OK) == 0 && values[ANEW] == NULL) {
         return ctl_fail(&program,
                         "this hub already has a recovery code, which cannot be shown again; if "
                         "it is lost, use --anew to create another for future backups");
@@ -108,10 +162,13 @@ int ctl_recovery(int argc, char **argv)
     }
     exit_status = ctl_make_recovery_code(&(struct hub_place){.program = &program, .db = values[DB]},
                                          &env, path, values[PRINTER]);
+    if (exit_status == EXIT_SUCCESS && values[ANEW] != NULL) {
+        return back_up_at_once(values[DB], values[KEY], path);
+    }
     if (exit_status == EXIT_SUCCESS) {
         ctl_tell("%s: this code is not shown again: write it down, lock it away separately from "
-                 "the backups, and make a backup now%s\n",
-                 program.name, had_one ? "; earlier backups still need the earlier code" : "");
+                 "the backups, and make a backup now\n",
+                 program.name);
     }
     return exit_status;
 }

@@ -4,12 +4,14 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/str.h"
 #include "core/crypto/env_real.h"
 #include "core/store/journal/journal_part.h"
+#include "features/backup_copies/copy.h"
 
 bool unseal_read_head(const char *path, struct backup_head *out)
 {
@@ -38,14 +40,44 @@ void unseal_remove_parts(struct unsealing *unsealing)
     unsealing->parts = 0;
 }
 
-static enum status load_keys(const struct unsealing *unsealing, struct hub_keys *out)
+/* The backup keys are those that the code has opened, those beside the database, and those beside a
+ * key file that was named with --key. */
+static enum status load_keys(const struct unsealing *unsealing, struct backup_opener *out)
 {
-    const char *text = unsealing->sealed->texts[SEALED_KEYS];
-    return text != NULL ? hub_keys_parse(text, out) : hub_keys_load(unsealing->place->key, out);
+    static const char ending[] = ".key";
+    const struct hub_place *place = unsealing->place;
+    const char *const *texts = unsealing->sealed->texts;
+    size_t len = strlen(place->key), ending_len = sizeof ending - 1;
+    *out = (struct backup_opener){.locks = {{0}}};
+    if (texts[SEALED_LOCK] != NULL) {
+        recovery_parse_lock(texts[SEALED_LOCK], &out->locks[0]);
+    }
+    (void)backup_lock_load(unsealing->db != NULL ? unsealing->db : place->db, &out->locks[1]);
+    if (len > ending_len && str_equal(place->key + len - ending_len, ending)) {
+        char db[PATH_MAX];
+        (void)snprintf(db, sizeof db, "%.*s", (int)(len - ending_len), place->key);
+        (void)backup_lock_load(db, &out->locks[2]);
+    }
+    return texts[SEALED_KEYS] != NULL ? hub_keys_parse(texts[SEALED_KEYS], &out->hub)
+                                      : hub_keys_load(place->key, &out->hub);
 }
 
-static enum status write_segment(const struct unsealing *unsealing, const struct hub_keys *keys,
-                                 int fd, int64_t at, const char *path)
+/* Whether the backup was made under a code of which no lock is at hand. */
+static bool is_of_other_code(const struct backup_opener *keys, const struct backup_head *head)
+{
+    char name[RECOVERY_NAME_SIZE];
+    for (int i = 0; i < BACKUP_OPENER_LOCKS; i++) {
+        recovery_name_lock(keys->locks[i].public_key, name);
+        if (keys->locks[i].is_whole && str_equal(name, head->lock)) {
+            return false;
+        }
+    }
+    return head->lock[0] != '\0';
+}
+
+static enum status write_segment(const struct unsealing *unsealing,
+                                 const struct backup_opener *keys, int fd, int64_t at,
+                                 const char *path)
 {
     int to = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     if (to < 0) {
@@ -62,8 +94,8 @@ static enum status write_segment(const struct unsealing *unsealing, const struct
 
 /* Decrypts each journal segment from offset `at` to the end of the file into a numbered file of its
  * own. */
-static enum status write_parts(struct unsealing *unsealing, const struct hub_keys *keys, int fd,
-                               int64_t at)
+static enum status write_parts(struct unsealing *unsealing, const struct backup_opener *keys,
+                               int fd, int64_t at)
 {
     char path[PATH_MAX];
     struct stat info;
@@ -81,7 +113,7 @@ static enum status write_parts(struct unsealing *unsealing, const struct hub_key
 
 enum status unseal_part(struct unsealing *unsealing, const char *part)
 {
-    struct hub_keys keys;
+    struct backup_opener keys;
     int fd = open(part, O_RDONLY | O_CLOEXEC);
     enum status status = fd >= 0 && load_keys(unsealing, &keys) == OK
                              ? write_parts(unsealing, &keys, fd, 0)
@@ -94,7 +126,7 @@ enum status unseal_part(struct unsealing *unsealing, const char *part)
 }
 
 static int check_keys(const struct unsealing *unsealing, const char *backup,
-                      const struct backup_head *head, struct hub_keys *out)
+                      const struct backup_head *head, struct backup_opener *out)
 {
     const struct hub_place *place = unsealing->place;
     char mine[HUB_KEY_HEX_SIZE];
@@ -108,7 +140,7 @@ static int check_keys(const struct unsealing *unsealing, const char *backup,
                               "key file with --key. Nothing was changed",
                         place->key, status_text(status), backup);
     }
-    hub_data_record(out, mine);
+    hub_data_record(&out->hub, mine);
     return str_equal(mine, head->hub)
                ? EXIT_SUCCESS
                : ctl_fail(place->program,
@@ -120,8 +152,8 @@ static int check_keys(const struct unsealing *unsealing, const char *backup,
                           mine);
 }
 
-static int write_all(struct unsealing *unsealing, const struct hub_keys *keys, const char *backup,
-                     const struct backup_head *head, const char *to)
+static int write_all(struct unsealing *unsealing, const struct backup_opener *keys,
+                     const char *backup, const struct backup_head *head, const char *to)
 {
     const struct program *program = unsealing->place->program;
     int fd = open(backup, O_RDONLY | O_CLOEXEC);
@@ -142,6 +174,12 @@ static int write_all(struct unsealing *unsealing, const struct hub_keys *keys, c
         return ctl_fail(program, "%s cannot be written: %s; %s", to, status_text(status),
                         ctl_advise_writing(status == ERR_FULL ? ENOSPC : EIO));
     }
+    if (!has_database && is_of_other_code(keys, head)) {
+        return ctl_fail(program,
+                        "%s is damaged, or its backup key is not on this machine: add --recovery - "
+                        "and type the code that was valid when it was made. Nothing was changed",
+                        backup);
+    }
     return ctl_fail(program,
                     has_database ? "the journal in %s is cut off or altered: fetch the file again, "
                                    "or restore it with --no-journal. Nothing was changed"
@@ -153,7 +191,7 @@ static int write_all(struct unsealing *unsealing, const struct hub_keys *keys, c
 int unseal_backup(struct unsealing *unsealing, const char *backup, const char *to)
 {
     struct backup_head head;
-    struct hub_keys keys;
+    struct backup_opener keys;
     if (!unseal_read_head(backup, &head)) {
         return ctl_fail(unsealing->place->program, "%s is not a sealed backup, or cannot be read",
                         backup);
@@ -205,7 +243,8 @@ int ctl_unseal(int argc, char **argv)
         return ctl_fail(&program, "the crypto library cannot be initialised");
     }
     place_find_key(key, values[DB] != NULL ? values[DB] : out, values[KEY]);
-    struct unsealing unsealing = {&(struct hub_place){&program, out, key}, &sealed, NULL, 0};
+    struct unsealing unsealing = {&(struct hub_place){&program, out, key}, &sealed, NULL, 0,
+                                  values[DB]};
     int exit_status = values[RECOVERY] != NULL
                           ? sealed_open(&program, arguments[0], values[RECOVERY], &sealed)
                           : EXIT_SUCCESS;

@@ -7,12 +7,13 @@
 #include "core/crypto/backup_seal.h"
 #include "ctl/common/sealed.h"
 
-/* The caller sets the first three members. */
+/* The caller sets all members but `parts`. */
 struct unsealing {
     const struct hub_place *place;
     const struct sealed *sealed; /* Its keys come before those of the place. */
     const char *parts_prefix;    /* of the files for journal parts; NULL: parts are skipped */
     size_t parts;                /* how many of those files were written */
+    const char *db;              /* whose lock is tried; NULL: that of the place */
 };
 
 /* False for a backup of 0.8 or earlier, and for any other file. */

@@ -1,5 +1,6 @@
 #include "ctl/common/sealed.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <glob.h>
@@ -16,10 +17,11 @@
 #include "service/sync/identity.h"
 
 enum { PART_MAX = 16 * 1024, SEALED_MAX = 8 * PART_MAX, LINE_SIZE = 256 };
-enum { PLAIN_MAX = SEALED_LOCK * (PART_MAX + 1) };
+enum { PLAIN_MAX = SEALED_LOCK * (PART_MAX + 1) + RECOVERY_LOCK_SIZE };
 
-/* The encrypted data holds the texts of the parts listed before the lock, each ending in NUL. Each
- * former address of the staff web page adds three texts: the address, its key and certificate. */
+/* The encrypted data holds the texts of the parts listed before the lock, each ending in NUL, and
+ * then the lock's if it has backup keys. Each former address of the staff web page adds three
+ * texts: the address, its key and certificate. */
 static const struct part {
     bool is_by_key; /* its name begins with the key file's, else with the database's */
     const char *ending, *aside;
@@ -177,8 +179,8 @@ static void gather_formers(const struct hub_place *place, struct arena *arena, s
     buf_fini(&pattern);
 }
 
-static int gather(const struct hub_place *place, const char *copy, struct arena *arena,
-                  struct buf *out)
+static int gather(const struct hub_place *place, const char *copy, const struct recovery_lock *lock,
+                  struct arena *arena, struct buf *out)
 {
     char path[PATH_MAX];
     buf_reserve(out, PLAIN_MAX); /* growing would leave keys behind */
@@ -196,32 +198,23 @@ static int gather(const struct hub_place *place, const char *copy, struct arena 
         buf_puts(out, status == OK ? text : "");
         buf_putc(out, '\0');
     }
+    if (lock->keys_n > 0) {
+        char *text = arena_alloc(arena, RECOVERY_LOCK_SIZE);
+        recovery_format_lock(lock, text);
+        buf_append(out, text, strlen(text) + 1);
+    }
     gather_formers(place, arena, out);
     return EXIT_SUCCESS;
 }
 
 int sealed_pack(const struct hub_place *place, const struct env *env, const char *copy,
-                struct buf *text, char lock[RECOVERY_NAME_SIZE])
+                const struct recovery_lock *lock, struct buf *text)
 {
-    char path[PATH_MAX], *stored = NULL;
-    unsigned char public_key[KEY_SIZE];
     struct arena arena = {0};
     struct buf plain = {0};
-    size_t len = 0;
-    int exit_status = EXIT_SUCCESS;
-    name_part(place, SEALED_LOCK, path);
-    enum status status = file_read(&arena, path, PART_MAX, &stored, &len);
-    if (status == OK && recovery_parse_lock(stored, public_key)) {
-        exit_status = gather(place, copy, &arena, &plain);
-    } else if (status != ERR_NOT_FOUND) {
-        exit_status = ctl_fail(place->program,
-                               "%s was saved without the hub's keys: %s is damaged or cannot be "
-                               "read; create a new code with yizhanctl recovery --anew",
-                               copy, path);
-    }
-    if (status == OK && exit_status == EXIT_SUCCESS) {
-        recovery_seal(env, public_key, plain.data, plain.len, text);
-        recovery_name_lock(public_key, lock);
+    int exit_status = gather(place, copy, lock, &arena, &plain);
+    if (exit_status == EXIT_SUCCESS) {
+        recovery_seal(env, lock->public_key, plain.data, plain.len, text);
     }
     buf_wipe(&plain);
     arena_wipe(&arena);
@@ -293,23 +286,85 @@ static enum status open_keys(const struct recovery *recovery, const char *copy, 
     return status;
 }
 
+/* Returns the sealed keys in this file if they are that hub's and sealed to that lock, else "". */
+static const char *read_keys_of(const char *path, const char *hub, const char *lock,
+                                struct arena *arena)
+{
+    struct backup_head head;
+    int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    if (fd < 0) {
+        return "";
+    }
+    bool is_wanted = backup_read_head(fd, 0, &head) == OK && str_equal(head.hub, hub) &&
+                     str_equal(head.lock, lock);
+    const char *text = is_wanted ? backup_read_keys(fd, arena) : "";
+    close(fd);
+    return text;
+}
+
+/* The keys in a later backup or journal part include the earlier backup keys. So the present code
+ * opens an earlier backup in the same folder, even if the code of that one is lost. */
+static bool open_later_keys(const struct recovery *recovery, const char *copy, struct sealed *out,
+                            char **plain, size_t *len)
+{
+    char lock[RECOVERY_NAME_SIZE], path[PATH_MAX];
+    struct backup_head head;
+    int fd = open(copy, O_RDONLY | O_CLOEXEC);
+    if (fd < 0) {
+        return false;
+    }
+    bool is_sealed = backup_read_head(fd, 0, &head) == OK, is_open = false;
+    close(fd);
+    const char *slash = strrchr(copy, '/');
+    int folder_len = slash != NULL ? (int)(slash + 1 - copy) : 0;
+    (void)snprintf(path, sizeof path, "%.*s.", folder_len, copy);
+    DIR *folder = is_sealed ? opendir(path) : NULL;
+    if (folder == NULL) {
+        return false;
+    }
+    recovery_name_lock(recovery->public_key, lock);
+    for (const struct dirent *entry; !is_open && (entry = readdir(folder)) != NULL;) {
+        (void)snprintf(path, sizeof path, "%.*s%s", folder_len, copy, entry->d_name);
+        const char *text = read_keys_of(path, head.hub, lock, &out->arena);
+        is_open = recovery_open(recovery, text, &out->arena, plain, len) == OK;
+    }
+    closedir(folder);
+    if (is_open) {
+        (void)str_copy(out->path, sizeof out->path, path);
+    }
+    return is_open;
+}
+
+/* A code without a backup key has a lock that follows from the code alone. */
+static const char *format_keyless_lock(const struct recovery *recovery, struct arena *arena)
+{
+    struct recovery_lock lock = {.is_whole = true};
+    char *text = arena_alloc(arena, RECOVERY_LOCK_SIZE);
+    memcpy(lock.public_key, recovery->public_key, KEY_SIZE);
+    recovery_format_lock(&lock, text);
+    return text;
+}
+
 enum status sealed_unpack(const struct recovery *recovery, const char *copy, struct sealed *out)
 {
     char *plain = NULL;
     size_t len = 0, at = 0;
     enum status status = open_keys(recovery, copy, out, &plain, &len);
-    if (status != OK) {
+    if (status != OK && !open_later_keys(recovery, copy, out, &plain, &len)) {
         return status;
     }
     for (int i = 0; i < SEALED_LOCK; i++) {
         out->texts[i] = at < len ? plain + at : "";
         at += strlen(out->texts[i]) + 1;
     }
+    if (at < len && str_starts(plain + at, RECOVERY_LOCK_TITLE)) {
+        out->texts[SEALED_LOCK] = plain + at;
+        at += strlen(plain + at) + 1;
+    } else {
+        out->texts[SEALED_LOCK] = format_keyless_lock(recovery, &out->arena);
+    }
     out->formers = at < len ? plain + at : "";
     out->formers_len = at < len ? len - at : 0;
-    char *lock = arena_alloc(&out->arena, RECOVERY_LOCK_SIZE);
-    recovery_format_lock(recovery->public_key, lock);
-    out->texts[SEALED_LOCK] = lock;
     recovery_name_lock(recovery->public_key, out->lock);
     return OK;
 }
@@ -372,6 +427,23 @@ int sealed_stage(const struct hub_place *place, struct sealed *sealed)
     hub_data_record(&keys, sealed->hub);
     keys_wipe(&keys, sizeof keys);
     return EXIT_SUCCESS;
+}
+
+void sealed_choose_lock(const struct hub_place *place, struct sealed *sealed, bool is_same_hub)
+{
+    char path[PATH_MAX];
+    struct recovery_lock here, typed;
+    name_part(place, SEALED_LOCK, path);
+    (void)recovery_read_lock(path, &here);
+    recovery_parse_lock(sealed->texts[SEALED_LOCK], &typed);
+    if (is_same_hub) {
+        bool is_from_older_release = here.is_whole && here.keys_n == 0 && typed.keys_n > 0;
+        sealed->replaces_lock = is_from_older_release || recovery_lock_follows(&typed, &here);
+    } else {
+        sealed->replaces_lock = !here.is_whole || !recovery_lock_follows(&here, &typed);
+    }
+    keys_wipe(&here, sizeof here);
+    keys_wipe(&typed, sizeof typed);
 }
 
 static int move_aside(const struct hub_place *place, const char *from, const char *aside,
@@ -448,6 +520,7 @@ static void say_which_code(const struct hub_place *place, const struct sealed *s
         ctl_say("later backups need this machine's recovery code, NOT the one that you typed; if "
                 "you do not have it, run: yizhanctl recovery --anew\n");
     }
+    arena_wipe(&arena);
     arena_fini(&arena);
 }
 

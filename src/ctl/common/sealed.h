@@ -36,10 +36,10 @@ void place_give_file(const struct hub_place *place, int fd, const char *path);
 /* Writes a whole file, 0600, and gives it so. */
 int place_write_file(const struct hub_place *place, const char *path, const char *text);
 
-/* Seals the hub's keys to its recovery code, for the backup `copy`, and names that code's lock.
- * Without a code, and after a failure, both results stay as they are. */
+/* Seals the hub's keys and its backup keys to the code of this whole lock, for the file `copy`.
+ * After a failure, `text` stays as it is. */
 int sealed_pack(const struct hub_place *place, const struct env *env, const char *copy,
-                struct buf *text, char lock[RECOVERY_NAME_SIZE]);
+                const struct recovery_lock *lock, struct buf *text);
 /* Writes that text beside the backup and says so. If it is empty, it says what is missing. */
 int sealed_write(const struct hub_place *place, const char *copy, const struct buf *text);
 
@@ -54,12 +54,13 @@ struct sealed {
     size_t formers_len;
     char hub[HUB_KEY_HEX_SIZE];    /* whose they are, once they are staged */
     char lock[RECOVERY_NAME_SIZE]; /* of the code that has opened them */
-    bool replaces_lock; /* Nothing shows that the recovery code in use here is this hub's. */
+    bool replaces_lock;            /* as sealed_choose_lock has decided */
 };
 
 /* code "-": the first line of stdin. */
 int sealed_take_code(const struct program *program, const char *code, struct recovery *out);
-/* Opens the keys in the backup, or else those beside it. It prints and writes nothing. */
+/* Opens the keys in the backup, or else those beside it, or else those in a later backup or journal
+ * part in the same folder. It prints and writes nothing. */
 enum status sealed_unpack(const struct recovery *recovery, const char *copy,
                           struct sealed *out) MUST_CHECK;
 /* Does both. */
@@ -67,6 +68,10 @@ int sealed_open(const struct program *program, const char *copy, const char *cod
                 struct sealed *out);
 /* Writes the files under other names, so that putting them in place needs no room. */
 int sealed_stage(const struct hub_place *place, struct sealed *sealed);
+/* Decides whether the typed code takes the place of this machine's. The later one of a hub's codes
+ * wins, so that no restore brings a replaced code back. `is_same_hub`: the database or the key file
+ * here is of the hub that is restored. */
+void sealed_choose_lock(const struct hub_place *place, struct sealed *sealed, bool is_same_hub);
 /* Gives the key file that is in their place, or all these files, names that begin with `aside`. */
 int sealed_set_aside(const struct hub_place *place, const char *aside, bool is_all);
 /* Puts in place those that are not there, and says which code opens later backups. */

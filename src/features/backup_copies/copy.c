@@ -66,7 +66,23 @@ int backup_copy_open(const char *db, const struct backup_copy *copy, int flags)
     return fd;
 }
 
-static enum status append(struct store *reader, const struct hub_keys *keys, int fd,
+enum status backup_lock_load(const char *db, struct recovery_lock *out)
+{
+    char path[PATH_MAX];
+    location_name_file(path, db, ".recovery");
+    return recovery_read_lock(path, out);
+}
+
+static bool name_lock(const struct recovery_lock *lock, char out[BACKUP_ID_SIZE])
+{
+    out[0] = '\0';
+    if (lock->is_whole) {
+        recovery_name_lock(lock->public_key, out);
+    }
+    return lock->is_whole;
+}
+
+static enum status append(struct store *reader, const struct backup_sealer *sealer, int fd,
                           const struct journal_mark *to, struct backup_copy *copy)
 {
     char scratch[PATH_MAX];
@@ -79,7 +95,7 @@ static enum status append(struct store *reader, const struct hub_keys *keys, int
      * are left over from an append that was never recorded, so no kiosk has received them. */
     enum status status =
         ftruncate(fd, copy->size) == 0
-            ? journal_part_seal(reader, keys, &copy->mark, to, scratch, fd, &copy->size)
+            ? journal_part_seal(reader, sealer, &copy->mark, to, scratch, fd, &copy->size)
             : ERR_IO;
     return status == OK && fdatasync(fd) != 0 ? ERR_IO : status;
 }
@@ -87,7 +103,9 @@ static enum status append(struct store *reader, const struct hub_keys *keys, int
 bool backup_copy_extend(struct store *reader, const struct hub_keys *keys, instant now,
                         struct backup_extension *out)
 {
-    char lock[BACKUP_ID_SIZE], path[PATH_MAX];
+    char name[BACKUP_ID_SIZE], path[PATH_MAX];
+    struct recovery_lock lock;
+    const struct backup_sealer sealer = {keys, &lock, NULL};
     struct backup_copy *copy = &out->copy;
     struct journal_mark mark;
     const char *db = store_path(reader);
@@ -96,17 +114,19 @@ bool backup_copy_extend(struct store *reader, const struct hub_keys *keys, insta
         return false;
     }
     (void)str_copy(out->id, sizeof out->id, copy->id);
+    (void)backup_lock_load(db, &lock);
     enum status status = OK;
     if ((now > copy->kept_until && clock_doubt_find(reader, now) == 0) ||
-        (backup_lock_read(db, lock) && !str_equal(lock, copy->lock))) {
+        (name_lock(&lock, name) && !str_equal(name, copy->lock))) {
         location_name_file(path, db, BACKUP_COPY_ENDING);
         unlink(path);
         *copy = (struct backup_copy){0};
     } else if ((status = journal_mark_now(reader, now, &mark)) == OK) {
-        status = str_equal(mark.op, copy->mark.op) ? OK : append(reader, keys, fd, &mark, copy);
+        status = str_equal(mark.op, copy->mark.op) ? OK : append(reader, &sealer, fd, &mark, copy);
         copy->mark = mark;
     }
     close(fd);
+    keys_wipe(&lock, sizeof lock);
     if (status != OK) {
         LOG_WARN("cannot add the latest changes to the kiosks' copy of the backup: %s",
                  status_text(status));
@@ -127,18 +147,10 @@ void backup_copy_update(struct store *store, const struct backup_extension *exte
 
 bool backup_lock_read(const char *db, char out[BACKUP_ID_SIZE])
 {
-    char path[PATH_MAX], *text = NULL;
-    unsigned char public_key[KEY_SIZE];
-    struct arena arena = {0};
-    size_t len = 0;
-    location_name_file(path, db, ".recovery");
-    bool is_there = file_read(&arena, path, RECOVERY_LOCK_SIZE, &text, &len) == OK &&
-                    recovery_parse_lock(text, public_key);
-    out[0] = '\0';
-    if (is_there) {
-        recovery_name_lock(public_key, out);
-    }
-    arena_fini(&arena);
+    struct recovery_lock lock;
+    (void)backup_lock_load(db, &lock);
+    bool is_there = name_lock(&lock, out);
+    keys_wipe(&lock, sizeof lock);
     return is_there;
 }
 

@@ -41,6 +41,8 @@ bool backup_copy_extend(struct store *reader, const struct hub_keys *keys, insta
                         struct backup_extension *out);
 void backup_copy_update(struct store *store, const struct backup_extension *extension);
 
+/* Reads the hub's lock, as recovery_read_lock does. */
+enum status backup_lock_load(const char *db, struct recovery_lock *out);
 /* Names the lock of the hub's present recovery code. False: there is none, or it is damaged. */
 bool backup_lock_read(const char *db, char out[BACKUP_ID_SIZE]);
 bool backup_code_was_typed(struct store *store, const char *lock);

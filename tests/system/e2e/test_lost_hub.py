@@ -117,8 +117,12 @@ class LostHubTest(LostHubStory, stage.StageTest):
         self.book()
         self.wait_for_copies()
 
-        others = self.hub.ctl("recovery", "--anew").strip()
+        self.code = self.hub.ctl("recovery", "--anew").strip()
+        self.book()
+        self.wait_for_copies()
         self.hub.stop()
+        self.assertIn("has a copy", self.fetch(["fetch", "new.db", "--recovery", "-"], self.code))
+        others = self.hub.ctl("recovery", "--anew").strip()
         said = self.fetch(["fetch", "stolen.db", "--recovery", "-"], others)
         self.assertRegex(said, "sealed to another recovery code\n.*no kiosk has given")
         self.assertFalse((self.folder / "stolen.db").exists())

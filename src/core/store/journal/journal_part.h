@@ -21,7 +21,7 @@ enum status journal_mark_now(struct store *store, instant now, struct journal_ma
 /* Seals what lies between the two marks, and writes it to `fd` at the offset *at, which it moves
  * on. `scratch` names a temporary file. ERR_NOT_FOUND: the store does not have the op of `from`, so
  * its history is another one. */
-enum status journal_part_seal(struct store *store, const struct hub_keys *keys,
+enum status journal_part_seal(struct store *store, const struct backup_sealer *sealer,
                               const struct journal_mark *from, const struct journal_mark *to,
                               const char *scratch, int fd, int64_t *at) MUST_CHECK;
 

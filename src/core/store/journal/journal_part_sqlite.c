@@ -127,7 +127,7 @@ static enum status fill(struct store *store, const struct journal_mark *from,
     return status != OK ? status : db_failures(store->db) != failures ? ERR_IO : db_status(part);
 }
 
-enum status journal_part_seal(struct store *store, const struct hub_keys *keys,
+enum status journal_part_seal(struct store *store, const struct backup_sealer *sealer,
                               const struct journal_mark *from, const struct journal_mark *to,
                               const char *scratch, int fd, int64_t *at)
 {
@@ -140,7 +140,7 @@ enum status journal_part_seal(struct store *store, const struct hub_keys *keys,
         status = fill(store, from, to, part);
         db_close(part);
     }
-    status = status == OK ? backup_seal(keys, "", scratch, fd, *at, &head) : status;
+    status = status == OK ? backup_seal(sealer, scratch, fd, *at, &head) : status;
     unlink(scratch);
     *at += status == OK ? head.size : 0;
     return status;
