@@ -38,16 +38,13 @@ static void check_network_time(const struct env *env)
         long error_us, behind_s;
         bool has_time;
     } cases[] = {
-        {TIME_OK, 500, 0, true},
-        {TIME_ERROR, 40000, 0, true}, /* chrony without rtcsync */
-        {TIME_ERROR, LIMIT_US, 0, false},
-        {TIME_OK, 500, 400 * DAY_S, false},
-        {-1, 0, 0, false},
+        {TIME_OK, 500, 0, true},          {TIME_ERROR, 40000, 0, true}, /* chrony without rtcsync */
+        {TIME_ERROR, LIMIT_US, 0, false}, {TIME_OK, 500, 400 * DAY_S, false}, {-1, 0, 0, false},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         instant now = env->wall(env->ctx);
-        kernel = (struct timex){.maxerror = cases[i].error_us,
-                                .time.tv_sec = now - cases[i].behind_s};
+        kernel =
+            (struct timex){.maxerror = cases[i].error_us, .time.tv_sec = now - cases[i].behind_s};
         kernel_state = cases[i].state;
         /* The leap lies in the future, so that this machine's timesyncd cannot vouch for it. */
         CHECK_INT(env->has_network_time(env->ctx, now + DAY_S), cases[i].has_time);

@@ -24,15 +24,14 @@
     "[\"series\",\"hair\",{\"id\":\"hair\",\"station\":\"demo\",\"name\":\"H\",\"repeat\":"        \
     "{\"every\":\"day\"},\"starts\":\"15:00\",\"ends\":\"16:00\",\"capacity\":9}],"
 
-static const char content[] = REQUEST("harm",
-                                      "\"name\":\"V\",\"confidential\":true,\"shown\":\"M\"")
-    REQUEST("feedback", "\"name\":\"F\",\"fields\":[{\"id\":\"kind\",\"kind\":\"choice\","
-                        "\"label\":\"K\",\"options\":[{\"id\":\"complaint\",\"name\":\"C\"}]}]")
-        REQUEST("meet", "\"name\":\"M\"") REQUEST(
-            "repair",
-            "\"name\":\"Repair\"") HAIRCUTS "[\"series\",\"talk\",{\"id\":\"talk\",\"station\":\"demo\",\"name\":\"T\",\"confidential\":true,"
-                                   "\"shown\":\"M\",\"repeat\":{\"every\":\"day\"},\"starts\":\"15:00\",\"ends\":\"16:00\","
-                                   "\"capacity\":9,\"dates_max\":4}]";
+static const char content[] =
+    REQUEST("harm", "\"name\":\"V\",\"confidential\":true,\"shown\":\"M\"")
+        REQUEST("feedback", "\"name\":\"F\",\"fields\":[{\"id\":\"kind\",\"kind\":\"choice\","
+                            "\"label\":\"K\",\"options\":[{\"id\":\"complaint\",\"name\":\"C\"}]}]")
+            REQUEST("meet", "\"name\":\"M\"") REQUEST("repair", "\"name\":\"Repair\"") HAIRCUTS
+    "[\"series\",\"talk\",{\"id\":\"talk\",\"station\":\"demo\",\"name\":\"T\",\"confidential\":true,"
+    "\"shown\":\"M\",\"repeat\":{\"every\":\"day\"},\"starts\":\"15:00\",\"ends\":\"16:00\","
+    "\"capacity\":9,\"dates_max\":4}]";
 
 struct stage {
     struct world world;
