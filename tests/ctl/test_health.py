@@ -334,7 +334,8 @@ class HealthTest(TableTest):
         cases = self.list_cases() + test_standbys.StandbysTest().list_cases()
         cases += test_versions.VersionsTest().list_cases()
         # All faults that a kiosk reports of itself take the same way as these.
-        reported = {("kiosk", word) for word in ("paper_out", "screen_off", "screen_failed")}
+        reported = {("kiosk", word) for word in ("paper_out", "screen_off", "screen_failed",
+                                                 "no_security_updates")}
         self.assertEqual({case[:2] for case in cases}, listed | reported)
         manual = Path(ROOT, "assets/manual/technicians/operate.md").read_text(encoding="utf-8")
         for check, trouble in listed:
