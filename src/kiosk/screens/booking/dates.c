@@ -4,6 +4,7 @@
 #include "core/i18n/booking_words.h"
 #include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/tickets.h"
+#include "kiosk/app/lookup_bare.h"
 #include "kiosk/screens/booking/sessions.h"
 
 static bool is_open(const struct app *app, const struct slip_date *date)
@@ -48,6 +49,20 @@ void dates_put_row(const struct canvas *canvas, struct column *column)
     }
 }
 
+/* A typed number or an old short code only shows the dates. */
+static bool may_move(const struct app *app)
+{
+    return !app->visit.lookup.ticket.needs_code;
+}
+
+static enum msg choose_hint(const struct app *app)
+{
+    if (may_move(app)) {
+        return MSG_DATES_HINT;
+    }
+    return lookup_has_old_code(app) ? MSG_SLIP_CODE_OLD : MSG_SLIP_CODE_TO_CHANGE;
+}
+
 static bool asks(const struct app *app)
 {
     return app_location(app)->arg != 0 && count_open(app) > 0;
@@ -66,7 +81,7 @@ static struct row row_of(const struct canvas *canvas, const struct slip_date *da
                           text_moment(canvas->arena, canvas->lang, date->starts_at, app->setup.now),
                       .line = text_join(canvas->arena, canvas->lang, parts, parts[1] ? 2 : 1),
                       .end = ROW_CHEVRON};
-    if (is_open(app, date)) {
+    if (is_open(app, date) && may_move(app)) {
         struct button *leave = arena_alloc(canvas->arena, sizeof *leave);
         *leave = (struct button){.tap = {.id = arena_printf(canvas->arena, "leave.%d", i + 1),
                                          .action = {ACT_ASK_CANCEL, 0, date->ticket}},
@@ -87,7 +102,7 @@ static void body(const struct canvas *canvas, struct column *column)
                  programme_words(canvas, lookup_programme(app->setup.catalogue, TICKET_BOOKING,
                                                           lookup->ticket.view.programme,
                                                           &lookup->ticket.title)),
-                 asks(app) ? NULL : T(canvas, MSG_DATES_HINT));
+                 asks(app) ? NULL : T(canvas, choose_hint(app)));
     if (asks(app)) {
         column_banner(column,
                       &(struct banner){TONE_YELLOW, "info",
@@ -120,7 +135,8 @@ static void view(const struct app *app, struct canvas *canvas)
          .icon = "check",
          .kind = BUTTON_FILLED}};
     chrome_column_submit(canvas, rest, "list.dates", T(canvas, MSG_DATES_ROW_LINE), body,
-                         asks(app) ? sure : &all, asks(app) ? 2 : count_open(app) > 1);
+                         asks(app) ? sure : &all,
+                         asks(app) ? 2 : may_move(app) && count_open(app) > 1);
 }
 
 /* The ticket's page says what came of it. */
