@@ -64,7 +64,10 @@ static int64_t take_number(const unsigned char bytes[NUMBER])
 static enum status read_at(int fd, void *out, size_t len, int64_t at)
 {
     ssize_t n = pread(fd, out, len, at);
-    return n < 0 ? ERR_IO : (size_t)n < len ? ERR_PARSE : OK;
+    if (n < 0) {
+        return ERR_IO;
+    }
+    return (size_t)n < len ? ERR_PARSE : OK;
 }
 
 /* Writes `len` bytes at offset `at`. A short write returns ERR_FULL, because it means that the disk
@@ -72,9 +75,10 @@ static enum status read_at(int fd, void *out, size_t len, int64_t at)
 static enum status write_at(int fd, const void *data, size_t len, int64_t at)
 {
     ssize_t n = pwrite(fd, data, len, at);
-    return n == (ssize_t)len                                                ? OK
-           : n >= 0 || errno == ENOSPC || errno == EDQUOT || errno == EFBIG ? ERR_FULL
-                                                                            : ERR_IO;
+    if (n == (ssize_t)len) {
+        return OK;
+    }
+    return n >= 0 || errno == ENOSPC || errno == EDQUOT || errno == EFBIG ? ERR_FULL : ERR_IO;
 }
 
 static enum status read_stored(int fd, int64_t at, struct stored_head *stored,

@@ -65,17 +65,25 @@ bool booking_is_cancelled(enum booking_status status)
 
 enum verdict_code booking_slip_verdict(enum booking_status status)
 {
-    return status == BOOKING_STATUS_WAITING       ? VERDICT_WAITING
-           : status == BOOKING_STATUS_PROVISIONAL ? VERDICT_PROVISIONAL
-                                                  : VERDICT_ACCEPTED;
+    switch (status) {
+    case BOOKING_STATUS_WAITING:
+        return VERDICT_WAITING;
+    case BOOKING_STATUS_PROVISIONAL:
+        return VERDICT_PROVISIONAL;
+    default:
+        return VERDICT_ACCEPTED;
+    }
 }
 
 enum booking_state booking_find_stored(enum booking_status status)
 {
-    return booking_is_cancelled(status)       ? BOOKING_CANCELLED
-           : status == BOOKING_STATUS_OFFERED ? BOOKING_BOOKED
-           : status < BOOKING_STATUS_REFUSED  ? (enum booking_state)status
-                                              : BOOKING_REFUSED;
+    if (booking_is_cancelled(status)) {
+        return BOOKING_CANCELLED;
+    }
+    if (status == BOOKING_STATUS_OFFERED) {
+        return BOOKING_BOOKED;
+    }
+    return status < BOOKING_STATUS_REFUSED ? (enum booking_state)status : BOOKING_REFUSED;
 }
 
 struct booking_move_facts booking_guest_facts(const char *state, bool has_room, instant starts_at,

@@ -60,8 +60,11 @@ enum request_state request_state_for(const struct request_status *status, enum o
         (kind == OP_CONFIRM || kind == OP_REOPEN)) {
         return REQUEST_DONE;
     }
+    if (!status->is_following) {
+        return state;
+    }
     bool is_unfollowing = kind == OP_WITHDRAW && state == REQUEST_DONE;
-    return !status->is_following ? state : is_unfollowing ? REQUEST_TAKEN : REQUEST_WITHDRAWN;
+    return is_unfollowing ? REQUEST_TAKEN : REQUEST_WITHDRAWN;
 }
 
 bool request_move_ends_job(enum op_kind kind)
@@ -80,8 +83,11 @@ bool request_offers(const struct request_status *status, enum op_kind kind, enum
 const char *request_told_word(const struct request_status *status)
 {
     enum request_state state = status->state;
-    return state == REQUEST_REFUSED && status->is_referred         ? "referred"
-           : request_is_open(state) && status->passed != PASSED_NO ? passed_word(status->passed)
-           : state < REQUEST_STATE_COUNT                           ? request_state_word(state)
-                                                                   : "";
+    if (state == REQUEST_REFUSED && status->is_referred) {
+        return "referred";
+    }
+    if (request_is_open(state) && status->passed != PASSED_NO) {
+        return passed_word(status->passed);
+    }
+    return state < REQUEST_STATE_COUNT ? request_state_word(state) : "";
 }

@@ -75,7 +75,10 @@ bool terms_are_urgent(unsigned news, const struct ticket_terms *truth)
 
 void terms_learn(struct ticket_terms *known, const struct ticket_terms *shown, unsigned which)
 {
-    which &= shown->state == TERMS_GONE ? 0 : shown->off == TERMS_OFF ? TERM_OFF : TERMS_ALL;
+    if (shown->state == TERMS_GONE) {
+        return;
+    }
+    which &= shown->off == TERMS_OFF ? TERM_OFF : TERMS_ALL;
     if ((which & TERM_TIME) != 0) {
         known->ends_at = has_other_end(known, shown)
                              ? known->ends_at + shown->starts_at - known->starts_at

@@ -196,10 +196,13 @@ enum status kiosk_token_add(struct store *store, const struct member *by,
     unsigned char hash[HASH_SIZE];
     hash_token(store, token, hash);
     /* The operator may enrol a kiosk before the station's content is loaded. */
-    *refusal = !admin_may_now(store, by, token->station) ? ADMIN_NO_RIGHT
-               : by != NULL && admin_station_is_unknown(store, token->station)
-                   ? ADMIN_UNKNOWN_STATION
-                   : ADMIN_ALLOWED;
+    if (!admin_may_now(store, by, token->station)) {
+        *refusal = ADMIN_NO_RIGHT;
+    } else if (by != NULL && admin_station_is_unknown(store, token->station)) {
+        *refusal = ADMIN_UNKNOWN_STATION;
+    } else {
+        *refusal = ADMIN_ALLOWED;
+    }
     if (*refusal != ADMIN_ALLOWED ||
         db_int(store->db, 0, "SELECT 1 FROM enrolment WHERE secret_hash = ?1", "b", hash,
                sizeof hash) != 0) {

@@ -19,11 +19,26 @@ struct offsite_report offsite_read_from(struct store *store, const char *key, in
     (void)str_copy(report.text, sizeof report.text, text + strspn(text, " "));
     /* A time that a wrong clock has put far ahead must not count as recent for years. */
     bool is_recent = report.at > now - late_s && report.at < now + late_s;
-    report.state = str_starts(value, "restored ")  ? OFFSITE_RESTORED
-                   : !str_starts(value, "passed ") ? OFFSITE_FAILED
-                   : is_recent                     ? OFFSITE_PASSED
-                                                   : OFFSITE_LATE;
+    if (str_starts(value, "restored ")) {
+        report.state = OFFSITE_RESTORED;
+    } else if (str_starts(value, "passed ")) {
+        report.state = is_recent ? OFFSITE_PASSED : OFFSITE_LATE;
+    } else {
+        report.state = OFFSITE_FAILED;
+    }
     return report;
+}
+
+static const char *stored_word(enum offsite_state state)
+{
+    switch (state) {
+    case OFFSITE_RESTORED:
+        return "restored";
+    case OFFSITE_FAILED:
+        return "failed";
+    default:
+        return "passed";
+    }
 }
 
 enum status offsite_write_to(struct store *store, const char *key,
@@ -31,10 +46,7 @@ enum status offsite_write_to(struct store *store, const char *key,
 {
     char value[META_VALUE_MAX] = "";
     if (report->state != OFFSITE_UNUSED) {
-        (void)snprintf(value, sizeof value, "%s %" PRId64 " %s",
-                       report->state == OFFSITE_RESTORED ? "restored"
-                       : report->state == OFFSITE_FAILED ? "failed"
-                                                         : "passed",
+        (void)snprintf(value, sizeof value, "%s %" PRId64 " %s", stored_word(report->state),
                        report->at, report->text);
     }
     return store_meta_set(store, key, value);

@@ -20,9 +20,17 @@ const char *booking_say_change(struct arena *arena, enum lang lang, instant was_
 {
     const char *was = text_moment(arena, lang, was_at, now);
     const char *is = text_moment(arena, lang, starts_at, now);
-    return is_called_off         ? text_fmt(arena, lang, MSG_STAFF_CALLED_OFF, was)
-           : was_at == 0         ? text_fmt(arena, lang, MSG_STAFF_PROMOTED, is)
-           : starts_at == 0      ? text_fmt(arena, lang, MSG_TICKET_WAS_AT, was)
-           : was_at == starts_at ? text_fmt(arena, lang, MSG_SESSIONS_HELD, is)
-                                 : text_fmt(arena, lang, MSG_STAFF_MOVED, was, is);
+    if (is_called_off) {
+        return text_fmt(arena, lang, MSG_STAFF_CALLED_OFF, was);
+    }
+    if (was_at == 0) {
+        return text_fmt(arena, lang, MSG_STAFF_PROMOTED, is);
+    }
+    if (starts_at == 0) {
+        return text_fmt(arena, lang, MSG_TICKET_WAS_AT, was);
+    }
+    if (was_at == starts_at) {
+        return text_fmt(arena, lang, MSG_SESSIONS_HELD, is);
+    }
+    return text_fmt(arena, lang, MSG_STAFF_MOVED, was, is);
 }

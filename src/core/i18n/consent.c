@@ -28,11 +28,21 @@ static const struct {
     [CONSENT_RIDERS_REQUEST] = {MSG_PRESENT_READERS, MSG_CONSENT_KEPT_CLOSED, false},
 };
 
+static enum msg name_providers(unsigned providers)
+{
+    switch (providers) {
+    case CONSENT_BY_ALIYUN:
+        return MSG_CONSENT_ALIYUN;
+    case CONSENT_BY_TENCENT:
+        return MSG_CONSENT_TENCENT;
+    default:
+        return MSG_CONSENT_BOTH_PROVIDERS;
+    }
+}
+
 static const char *word_provider(unsigned providers, enum lang lang, struct arena *arena)
 {
-    enum msg name = providers == CONSENT_BY_ALIYUN    ? MSG_CONSENT_ALIYUN
-                    : providers == CONSENT_BY_TENCENT ? MSG_CONSENT_TENCENT
-                                                      : MSG_CONSENT_BOTH_PROVIDERS;
+    enum msg name = name_providers(providers);
     return providers != 0 ? text_fmt(arena, lang, MSG_CONSENT_PROVIDER, text_get(lang, name))
                           : NULL;
 }

@@ -131,8 +131,10 @@ const char *opening_say_week(struct arena *arena, enum lang lang, const struct o
 static const char *say_hours(struct arena *arena, enum lang lang, const struct opening_day *day,
                              enum opening_kind kind)
 {
-    return day->n > 0 ? say_spans(arena, lang, day)
-                      : text_get(lang, kind == OPENING_OPEN ? MSG_HOURS_SHUT : MSG_HOURS_NOBODY);
+    if (day->n > 0) {
+        return say_spans(arena, lang, day);
+    }
+    return text_get(lang, kind == OPENING_OPEN ? MSG_HOURS_SHUT : MSG_HOURS_NOBODY);
 }
 
 const char *opening_say_change(struct arena *arena, enum lang lang, const struct opening_week *was,

@@ -5,12 +5,22 @@
 #include "core/i18n/msg/phone.h"
 #include "core/i18n/msg/requests.h"
 
+static enum msg choose_title(enum passed passed)
+{
+    switch (passed) {
+    case PASSED_FINISHED:
+        return MSG_PASSED_TOLD_FINISHED;
+    case PASSED_ACCEPTED:
+        return MSG_PASSED_TOLD_ACCEPTED;
+    default:
+        return MSG_PASSED_TOLD_PASSED;
+    }
+}
+
 struct passed_words passed_say(struct arena *arena, enum lang lang, enum passed passed,
                                const char *party, instant comes_at, instant now)
 {
-    enum msg title = passed == PASSED_FINISHED   ? MSG_PASSED_TOLD_FINISHED
-                     : passed == PASSED_ACCEPTED ? MSG_PASSED_TOLD_ACCEPTED
-                                                 : MSG_PASSED_TOLD_PASSED;
+    enum msg title = choose_title(passed);
     struct passed_words words = {
         text_fmt(arena, lang, title,
                  party[0] != '\0' ? party : text_get(lang, MSG_PASSED_SOMEBODY)),
@@ -55,9 +65,10 @@ const char *request_say(enum lang lang, const struct request_status *status,
 
 const char *request_say_move(enum lang lang, const struct request_status *status, enum op_kind kind)
 {
-    return status->passed == PASSED_FINISHED && (kind == OP_DONE || kind == OP_REDO)
-               ? text_get(lang, kind == OP_DONE ? MSG_PASSED_CONFIRM : MSG_PASSED_NOT_MENDED)
-               : text_word(lang, "staff_move", op_kind_word(kind));
+    if (status->passed == PASSED_FINISHED && (kind == OP_DONE || kind == OP_REDO)) {
+        return text_get(lang, kind == OP_DONE ? MSG_PASSED_CONFIRM : MSG_PASSED_NOT_MENDED);
+    }
+    return text_word(lang, "staff_move", op_kind_word(kind));
 }
 
 const char *request_say_moved(enum lang lang, const struct request_status *status, const char *move)

@@ -16,9 +16,10 @@ enum {
 
 const char *kept_name(struct ledger_call *call, const char *name)
 {
-    const char *form = call->page.form_subject != NULL ? call->page.form_subject
-                       : call->page.bare_path != NULL  ? call->page.bare_path
-                                                       : call->page.path;
+    const char *form = call->page.form_subject;
+    if (form == NULL) {
+        form = call->page.bare_path != NULL ? call->page.bare_path : call->page.path;
+    }
     uint64_t hash = hash_word(hash_part(hash_part(HASH_BEGIN, form), name), 0);
     return LP(call, "f%012" PRIx64, hash >> 16);
 }

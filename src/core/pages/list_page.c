@@ -9,7 +9,12 @@ struct list_range list_page_select(const struct json_t *question, size_t rows, s
         return (struct list_range){.until = rows};
     }
     int64_t wanted = row_int(question, "page"), last = (int64_t)((rows - 1) / size);
-    int64_t index = wanted < 0 ? 0 : wanted > last ? last : wanted;
+    int64_t index = wanted;
+    if (wanted < 0) {
+        index = 0;
+    } else if (wanted > last) {
+        index = last;
+    }
     size_t from = (size_t)index * size, until = index == last ? rows : from + size;
     return (struct list_range){from, until, {index, (int64_t)(rows - until)}};
 }

@@ -105,15 +105,21 @@ static void add_option(struct ledger_call *call, const struct ledger_field *fiel
     bool is_chosen = ledger_value_has(field->value, option->id);
     bool is_tick = field->kind == LEDGER_FIELD_SEVERAL;
     bool fits = strlen(go) + ROOM_FOR_PAGE_STEP < LEDGER_PATH_SIZE;
+    enum outline_state state = is_chosen ? OUTLINE_CHOSEN : OUTLINE_PLAIN;
+    if (option->is_disabled || !fits) {
+        state = OUTLINE_DISABLED;
+    }
+    const char *tag = NULL;
+    if (is_tick) {
+        tag = LT(call, is_chosen ? MSG_FORM_YES : MSG_FORM_NO);
+    }
     ledger_add(call, (struct outline_part){
                          .kind = is_tick ? OUTLINE_ROW : OUTLINE_CHOICE,
                          .id = strlen(id) < CONTENT_ID_SIZE ? id : LP(call, "option.%zu", i),
                          .label = option->label,
                          .line = fits ? option->line : LT(call, MSG_FIELDS_KIOSK_FULL),
-                         .tag = is_tick ? LT(call, is_chosen ? MSG_FORM_YES : MSG_FORM_NO) : NULL,
-                         .state = option->is_disabled || !fits ? OUTLINE_DISABLED
-                                  : is_chosen                  ? OUTLINE_CHOSEN
-                                                               : OUTLINE_PLAIN,
+                         .tag = tag,
+                         .state = state,
                          .is_personal = call->page.has_opened,
                          .go = go});
 }
@@ -177,12 +183,22 @@ static const char *keep_digits(struct ledger_call *call, const char *text)
     return digits;
 }
 
+static enum ledger_input_kind choose_input(const struct ledger_field *field)
+{
+    switch (field->kind) {
+    case LEDGER_FIELD_NUMBER:
+        return LEDGER_NUMBER;
+    case LEDGER_FIELD_PHONE:
+        return LEDGER_PHONE;
+    default:
+        return LEDGER_TEXT;
+    }
+}
+
 static void ask_text(const struct asking *asking, const struct ledger_field *field)
 {
     struct ledger_call *call = asking->call;
-    struct ledger_input input = {.kind = field->kind == LEDGER_FIELD_NUMBER  ? LEDGER_NUMBER
-                                         : field->kind == LEDGER_FIELD_PHONE ? LEDGER_PHONE
-                                                                             : LEDGER_TEXT,
+    struct ledger_input input = {.kind = choose_input(field),
                                  .name = kept_name(call, field->name),
                                  .text = field->value,
                                  .most = field->most,
@@ -295,15 +311,19 @@ static void turn_field(const struct asking *asking, struct outline_part *part)
     const struct ledger_field *field = part->field;
     const char *value = field->kind != LEDGER_FIELD_SECRET ? say_value(call, field) : "";
     bool is_open = can_ask(call, field);
-    const char *remark = is_open || is_choice(field)          ? field->error
-                         : field->kind == LEDGER_FIELD_SECRET ? LT(call, MSG_FIELDS_AT_PC)
-                                                              : LT(call, MSG_FIELDS_KIOSK_FULL);
+    const char *remark = field->error;
+    if (!is_open && !is_choice(field)) {
+        remark = field->kind == LEDGER_FIELD_SECRET ? LT(call, MSG_FIELDS_AT_PC)
+                                                    : LT(call, MSG_FIELDS_KIOSK_FULL);
+    }
     part->kind = OUTLINE_ROW;
     part->is_personal = value[0] != '\0' || field->error != NULL;
     part->icon = field->error != NULL ? "alert" : NULL;
-    part->line = remark == NULL     ? (value[0] != '\0' ? value : LT(call, MSG_FIELDS_EMPTY))
-                 : value[0] == '\0' ? remark
-                                    : LP(call, "%s \xc2\xb7 %s", value, remark);
+    if (remark == NULL) {
+        part->line = value[0] != '\0' ? value : LT(call, MSG_FIELDS_EMPTY);
+    } else {
+        part->line = value[0] == '\0' ? remark : LP(call, "%s \xc2\xb7 %s", value, remark);
+    }
     part->go = is_open ? lead_to(asking, FORM_EDIT, field) : NULL;
 }
 
@@ -313,7 +333,11 @@ static void turn_filter(struct ledger_call *call, struct outline_part *part)
     bool is_set = field->value[0] != '\0';
     part->kind = OUTLINE_TOOL;
     part->icon = is_choice(field) ? "down" : "search";
-    part->label = is_set ? say_value(call, field) : is_choice(field) ? field->hint : field->label;
+    if (is_set) {
+        part->label = say_value(call, field);
+    } else {
+        part->label = is_choice(field) ? field->hint : field->label;
+    }
     part->is_personal = is_set && (!is_choice(field) || call->page.has_opened);
     part->state = is_set ? OUTLINE_CHOSEN : OUTLINE_PLAIN;
     part->go = is_choice(field) ? LP(call, "%s" STEP_CHOOSE "%s", call->page.path, field->name)

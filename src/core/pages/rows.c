@@ -11,9 +11,13 @@ static bool is_given(const char *text)
 static const char *join(struct ledger_call *call, const char *text, const char *between,
                         const char *more)
 {
-    return !is_given(more)   ? text
-           : !is_given(text) ? more
-                             : LP(call, "%s%s%s", text, between, more);
+    if (!is_given(more)) {
+        return text;
+    }
+    if (!is_given(text)) {
+        return more;
+    }
+    return LP(call, "%s%s%s", text, between, more);
 }
 
 static bool belongs_to_row(const struct outline_part *part)
@@ -81,10 +85,11 @@ static size_t add_row(struct ledger_call *call, const struct outline_part *parts
         bool is_extra = part.kind == OUTLINE_BUTTON && (has_button || undoes);
         has_button = has_button || part.kind == OUTLINE_BUTTON;
         if (is_extra || part.kind == OUTLINE_REMARK) {
-            part.icon = undoes                         ? part.icon
-                        : is_extra                     ? "next"
-                        : part.tone >= OUTLINE_CAUTION ? "alert"
-                                                       : "info";
+            if (!is_extra) {
+                part.icon = part.tone >= OUTLINE_CAUTION ? "alert" : "info";
+            } else if (!undoes) {
+                part.icon = "next";
+            }
             part.line = is_extra ? row.label : part.line;
             part.is_personal = part.is_personal || row.is_personal;
             part.kind = OUTLINE_ROW;

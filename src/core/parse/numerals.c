@@ -27,7 +27,13 @@ int numerals_take(const char **at)
     int value = 0;
     bool is_tens = false;
     for (int one; value < 1000 && (one = take_numeral(at)) >= 0; is_tens = one == 10) {
-        value = one == 10 ? (value > 0 ? value : 1) * 10 : is_tens ? value + one : value * 10 + one;
+        if (one == 10) {
+            value = (value > 0 ? value : 1) * 10;
+        } else if (is_tens) {
+            value += one;
+        } else {
+            value = value * 10 + one;
+        }
     }
     return *at != from ? value : -1;
 }

@@ -107,9 +107,10 @@ void audit_hear(struct application *a)
     default:
         break;
     }
-    const char *user = a->context->member != NULL ? a->context->member
-                       : a->kind == OP_READ       ? a->body.by
-                                                  : a->body.helper;
+    const char *user = a->context->member;
+    if (user == NULL) {
+        user = a->kind == OP_READ ? a->body.by : a->body.helper;
+    }
     if (user[0] != '\0') {
         audit_note_use(a->store, user, a->judged_at);
     }

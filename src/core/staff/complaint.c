@@ -69,10 +69,10 @@ static enum subject read_subject(const struct request_kind *form, const char *te
     bool is_about_kiosk =
         whom != NULL &&
         is_option(json_object_get(json_object_get(body, "fields"), whom->id), ANSWER_KIOSK);
-    enum subject subject = !may_have_answer(form, body, ANSWER_COMPLAINT) ? ABOUT_NO_STAFF
-                           : is_about_kiosk                               ? ABOUT_NO_STAFF
-                           : may_have_answer(form, body, ANSWER_MANAGER)  ? ABOUT_MANAGER
-                                                                          : ABOUT_STAFF;
+    enum subject subject = ABOUT_NO_STAFF;
+    if (may_have_answer(form, body, ANSWER_COMPLAINT) && !is_about_kiosk) {
+        subject = may_have_answer(form, body, ANSWER_MANAGER) ? ABOUT_MANAGER : ABOUT_STAFF;
+    }
     json_decref(body);
     return subject;
 }
@@ -161,8 +161,10 @@ const char *complaint_say_readers(struct store *store, const struct request_kind
             names[n] = arena_strdup(arena, query_text(row, 1));
         }
     }
-    return n == 0 ? text_get(lang, MSG_COMPLAINT_NO_OTHER)
-                  : text_fmt(arena, lang, MSG_COMPLAINT_TO_OTHER,
-                             n > NAMES_MAX ? text_get(lang, MSG_COMPLAINT_OTHERS)
-                                           : text_join(arena, lang, names, n));
+    if (n == 0) {
+        return text_get(lang, MSG_COMPLAINT_NO_OTHER);
+    }
+    return text_fmt(arena, lang, MSG_COMPLAINT_TO_OTHER,
+                    n > NAMES_MAX ? text_get(lang, MSG_COMPLAINT_OTHERS)
+                                  : text_join(arena, lang, names, n));
 }

@@ -44,8 +44,10 @@ bool slip_issue_find(struct store *store, const char *ticket, struct slip_issue 
 
 instant slip_issue_date(const struct slip_issue *issue, enum slip_copy copy)
 {
-    return issue->voided_at != 0 ? issue->voided_at
-                                 : issue->made_at + (copy != COPY_OWN ? STAFF_COPY_AFTER_S : 0);
+    if (issue->voided_at != 0) {
+        return issue->voided_at;
+    }
+    return issue->made_at + (copy != COPY_OWN ? STAFF_COPY_AFTER_S : 0);
 }
 
 instant slip_read_token_date(const char *ticket, const char *token)

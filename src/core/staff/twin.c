@@ -17,9 +17,11 @@ bool twin_is_confidential_for(struct store *store, enum member_role role, const 
 static const struct request_kind *kind_at(const struct catalogue *catalogue, size_t i)
 {
     size_t n = catalogue->requests_len;
-    return i < n                                         ? &catalogue->requests[i]
-           : i - n < catalogue->retired_confidential_len ? &catalogue->retired_confidential[i - n]
-                                                         : NULL;
+    if (i < n) {
+        return &catalogue->requests[i];
+    }
+    return i - n < catalogue->retired_confidential_len ? &catalogue->retired_confidential[i - n]
+                                                       : NULL;
 }
 
 static bool shares_title(const struct request_kind *kind, const struct request_kind *other)

@@ -196,9 +196,14 @@ static enum messaging_pickup read_aliyun_text(const json_t *root)
         json_object_get(json_object_get(root, "SmsSendDetailDTOs"), "SmsSendDetailDTO");
     json_int_t status =
         json_integer_value(json_object_get(json_array_get(records, 0), "SendStatus"));
-    return status == DELIVERED ? MESSAGING_DELIVERED
-           : status == FAILED  ? MESSAGING_UNDELIVERED
-                               : MESSAGING_PENDING;
+    switch (status) {
+    case DELIVERED:
+        return MESSAGING_DELIVERED;
+    case FAILED:
+        return MESSAGING_UNDELIVERED;
+    default:
+        return MESSAGING_PENDING;
+    }
 }
 
 /* Tencent lists the reports of all recent texts to the phone. */
@@ -208,9 +213,10 @@ static enum messaging_pickup read_tencent_text(const json_t *reports, const char
         const json_t *report = json_array_get(reports, i);
         const char *status = text_of(report, "ReportStatus");
         if (str_equal(text_of(report, "SerialNo"), id)) {
-            return str_equal(status, "SUCCESS") ? MESSAGING_DELIVERED
-                   : str_equal(status, "FAIL")  ? MESSAGING_UNDELIVERED
-                                                : MESSAGING_PENDING;
+            if (str_equal(status, "SUCCESS")) {
+                return MESSAGING_DELIVERED;
+            }
+            return str_equal(status, "FAIL") ? MESSAGING_UNDELIVERED : MESSAGING_PENDING;
         }
     }
     return MESSAGING_PENDING;
@@ -313,9 +319,10 @@ static enum messaging_outcome outcome_of_status(enum messaging_kind kind, int st
     case 504:
         return is_webhook ? MESSAGING_THROTTLED : MESSAGING_UNKNOWN;
     default:
-        return status / 100 == 3 || status / 100 == 4 ? MESSAGING_BROKEN
-               : is_webhook                           ? MESSAGING_RETRY
-                                                      : MESSAGING_UNKNOWN;
+        if (status / 100 == 3 || status / 100 == 4) {
+            return MESSAGING_BROKEN;
+        }
+        return is_webhook ? MESSAGING_RETRY : MESSAGING_UNKNOWN;
     }
 }
 
@@ -325,9 +332,10 @@ struct messaging_result messaging_answer_read(enum messaging_kind kind, enum mes
     struct messaging_result told = {0};
     bool has_code = read_body(kind, way, answer, &told);
     if (answer->status / 100 == 2) {
-        return kind == MESSAGING_WEBHOOK ? messaging_result_make(MESSAGING_SENT, "")
-               : has_code                ? told
-                                         : messaging_result_make(MESSAGING_UNKNOWN, "garbage");
+        if (kind == MESSAGING_WEBHOOK) {
+            return messaging_result_make(MESSAGING_SENT, "");
+        }
+        return has_code ? told : messaging_result_make(MESSAGING_UNKNOWN, "garbage");
     }
     struct messaging_result result = {.outcome = outcome_of_status(kind, answer->status)};
     snprintf(result.code, sizeof result.code, "http_%d", answer->status);

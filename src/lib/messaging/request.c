@@ -242,6 +242,14 @@ static const char *aliyun_query(struct builder *builder)
                         url_encode(arena, id, ""), PLAY_TIMES, template_id, variables);
 }
 
+static const char *aliyun_action(enum messaging_way way, bool is_question)
+{
+    if (way == MESSAGING_TEXT) {
+        return is_question ? "QuerySendDetails" : "SendSms";
+    }
+    return is_question ? "QueryCallDetailByCallId" : "SingleCallByTts";
+}
+
 static bool build_aliyun(struct builder *builder)
 {
     struct arena *arena = builder->arena;
@@ -250,9 +258,7 @@ static bool build_aliyun(struct builder *builder)
     bool is_question = builder->message.call_id[0] != '\0';
     const char *query = is_question ? aliyun_question(builder) : aliyun_query(builder);
     add_header(builder, host_header(builder));
-    const char *action = builder->message.way == MESSAGING_TEXT
-                             ? (is_question ? "QuerySendDetails" : "SendSms")
-                             : (is_question ? "QueryCallDetailByCallId" : "SingleCallByTts");
+    const char *action = aliyun_action(builder->message.way, is_question);
     add_header(builder, arena_printf(arena, "x-acs-action:%s", action));
     add_header(builder,
                arena_printf(arena, "x-acs-content-sha256:%s", signature_digest(arena, "")));
@@ -323,10 +329,11 @@ static bool build_tencent(struct builder *builder)
                                      .body = out->body};
     const char *sign = signature_tencent(arena, &request, is_text ? "sms" : "vms", now);
     add_header(builder, arena_printf(arena, "Authorization:%s", sign));
-    add_header(builder, builder->message.call_id[0] != '\0'
-                            ? "X-TC-Action:PullSmsSendStatusByPhoneNumber"
-                        : is_text ? "X-TC-Action:SendSms"
-                                  : "X-TC-Action:SendTtsVoice");
+    if (builder->message.call_id[0] != '\0') {
+        add_header(builder, "X-TC-Action:PullSmsSendStatusByPhoneNumber");
+    } else {
+        add_header(builder, is_text ? "X-TC-Action:SendSms" : "X-TC-Action:SendTtsVoice");
+    }
     add_header(builder, is_text ? "X-TC-Version:2021-01-11" : "X-TC-Version:2020-09-02");
     add_header(builder, arena_printf(arena, "X-TC-Region:%s", region));
     add_header(builder, arena_printf(arena, "X-TC-Timestamp:%" PRId64, now));

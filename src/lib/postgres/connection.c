@@ -219,6 +219,18 @@ static enum status status_of_state(const char *state)
     return ERR_IO;
 }
 
+static const char *advise(enum status status)
+{
+    switch (status) {
+    case ERR_AUTH:
+        return "; connect as the user who owns the database and its tables";
+    case ERR_FULL:
+        return "; nothing is recorded until you make room on the server's disk";
+    default:
+        return "";
+    }
+}
+
 enum status connection_check(struct connection *self, const PGresult *result)
 {
     ExecStatusType outcome = self->pq.resultStatus(result);
@@ -232,10 +244,7 @@ enum status connection_check(struct connection *self, const PGresult *result)
     }
     enum status status = status_of_state(state);
     snprintf(self->problem, sizeof self->problem, "PostgreSQL reports: %.*s (%.5s)%s", REASON_SIZE,
-             self->pq.resultErrorField(result, PG_DIAG_MESSAGE_PRIMARY), state,
-             status == ERR_AUTH   ? "; connect as the user who owns the database and its tables"
-             : status == ERR_FULL ? "; nothing is recorded until you make room on the server's disk"
-                                  : "");
+             self->pq.resultErrorField(result, PG_DIAG_MESSAGE_PRIMARY), state, advise(status));
     return status;
 }
 

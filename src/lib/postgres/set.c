@@ -150,6 +150,18 @@ bool set_add(struct set **list, struct set *set, const char *sql,
     return true;
 }
 
+static Oid array_type_of(Oid element)
+{
+    switch (element) {
+    case TYPE_INT8:
+        return TYPE_INT8_ARRAY;
+    case TYPE_TEXT:
+        return TYPE_TEXT_ARRAY;
+    default:
+        return TYPE_BYTEA_ARRAY;
+    }
+}
+
 static void encode_arrays(const struct set_rows *rows, struct parameters *out)
 {
     *out = (struct parameters){.n = rows->n};
@@ -160,9 +172,7 @@ static void encode_arrays(const struct set_rows *rows, struct parameters *out)
             buf_put_u32(&out->bytes, header[k]);
         }
         buf_append(&out->bytes, rows->run->arrays[i].data, rows->run->arrays[i].len);
-        out->types[i] = rows->types[i] == TYPE_INT8   ? TYPE_INT8_ARRAY
-                        : rows->types[i] == TYPE_TEXT ? TYPE_TEXT_ARRAY
-                                                      : TYPE_BYTEA_ARRAY;
+        out->types[i] = array_type_of(rows->types[i]);
         out->formats[i] = 1;
         out->lengths[i] = (int)(sizeof header + rows->run->arrays[i].len);
     }

@@ -20,6 +20,20 @@ static void put_text(struct buf *out, const char *text)
     }
 }
 
+static Oid type_of(const struct db_value *value)
+{
+    switch (value->type) {
+    case 'i':
+        return TYPE_INT8;
+    case 's':
+        return TYPE_TEXT;
+    case 'b':
+        return TYPE_BYTEA;
+    default:
+        return InvalidOid;
+    }
+}
+
 void parameters_encode(const struct db_value *values, int n, struct parameters *out)
 {
     size_t starts[DB_VALUES_MAX];
@@ -34,10 +48,7 @@ void parameters_encode(const struct db_value *values, int n, struct parameters *
         } else if (!value->is_null) {
             buf_append(&out->bytes, value->bytes, value->len);
         }
-        out->types[i] = value->type == 'i'   ? TYPE_INT8
-                        : value->type == 's' ? TYPE_TEXT
-                        : value->type == 'b' ? TYPE_BYTEA
-                                             : InvalidOid;
+        out->types[i] = type_of(value);
         out->formats[i] = 1;
         out->lengths[i] = (int)(out->bytes.len - starts[i]);
         buf_put_u32(&out->bytes, value->is_null ? UINT32_MAX : (uint32_t)out->lengths[i]);

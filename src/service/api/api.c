@@ -101,7 +101,11 @@ static bool find_endpoint(struct api_call *call)
             call->endpoint = one;
             return true;
         }
-        allow = allow != NULL ? "GET, HEAD, POST" : one->method[0] == 'G' ? "GET, HEAD" : "POST";
+        if (allow != NULL) {
+            allow = "GET, HEAD, POST";
+        } else {
+            allow = one->method[0] == 'G' ? "GET, HEAD" : "POST";
+        }
     }
     call->allow = allow;
     return allow != NULL

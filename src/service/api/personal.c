@@ -103,11 +103,15 @@ void api_show_personal(struct api_call *call)
         return;
     }
     json_t *person = request_reader_open(&reader, call->ticket, query_int(row, 0));
-    /* A kiosk sends a large envelope after its op. */
-    const char *state = person != NULL           ? "shown"
-                        : query_int(row, 1) == 0 ? "none"
-                        : query_is_null(row, 2)  ? "erased"
-                                                 : "unavailable";
+    const char *state;
+    if (person != NULL) {
+        state = "shown";
+    } else if (query_int(row, 1) == 0) {
+        state = "none";
+    } else {
+        /* A kiosk sends a large envelope after its op. */
+        state = query_is_null(row, 2) ? "erased" : "unavailable";
+    }
     query_end(row);
     api_answer(call, 200,
                json_pack("{ss so so so}", "state", state, "contact", make_contact(person),

@@ -49,9 +49,10 @@ bool api_find_request(struct api_call *call, struct api_request *out)
 const char *api_find_withheld(const struct api_call *call, const char *ticket)
 {
     struct agreement agreement = agreement_find(call->store, ticket, call->key.reader);
-    return agreement.answer == CONSENT_AGREED || agreement.has_no_data ? NULL
-           : agreement.answer == CONSENT_DECLINED                      ? "declined"
-                                                                       : "not_asked";
+    if (agreement.answer == CONSENT_AGREED || agreement.has_no_data) {
+        return NULL;
+    }
+    return agreement.answer == CONSENT_DECLINED ? "declined" : "not_asked";
 }
 
 json_t *api_answers_json(struct store *store, const char *ticket, const json_t *said)

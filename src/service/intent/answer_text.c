@@ -70,9 +70,13 @@ static const char *tapped_words(const struct phrasing *as, const struct draft_pl
 /* Both, or the one that is there. */
 static const char *join_two(const struct phrasing *as, const char *first, const char *second)
 {
-    return first[0] == '\0'    ? second
-           : second[0] == '\0' ? first
-                               : text_join(as->arena, as->lang, (const char *[]){first, second}, 2);
+    if (first[0] == '\0') {
+        return second;
+    }
+    if (second[0] == '\0') {
+        return first;
+    }
+    return text_join(as->arena, as->lang, (const char *[]){first, second}, 2);
 }
 
 const char *place_text(const struct phrasing *as, const struct draft_place *place)

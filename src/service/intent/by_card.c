@@ -96,15 +96,25 @@ static bool write_person(json_t *object, struct intent_person *out)
     return fits;
 }
 
+static const char *key_of_name(int part)
+{
+    switch (part) {
+    case CARD_SURNAME:
+        return "name";
+    case CARD_FULL_NAME:
+        return "full_name";
+    default:
+        return "";
+    }
+}
+
 bool intent_use_card(struct intent *intent, const struct draft *draft,
                      const struct catalogue *catalogue, const char *card)
 {
     const struct request_kind *kind = find_kind(draft, catalogue);
     const struct field *door =
         kind != NULL && draft->card.door > 0 ? &kind->fields[draft->card.door - 1] : NULL;
-    const char *name = draft->contact.card_name == CARD_SURNAME     ? "name"
-                       : draft->contact.card_name == CARD_FULL_NAME ? "full_name"
-                                                                    : "";
+    const char *name = key_of_name(draft->contact.card_name);
     json_t *person = json_loads(intent->person.json, 0, NULL);
     json_object_set_new(person, "card", json_string(card));
     json_object_set_new(person, "fill",
@@ -175,15 +185,27 @@ void card_details_drop_door(struct card_details *details)
     details->parts = write_person(person, &details->person) ? details->parts & ~CARD_DOOR : 0;
 }
 
+static const char *read_part(const json_t *person, int part)
+{
+    const json_t *door = json_object_get(json_object_get(person, "shown"), "door");
+    switch (part) {
+    case CARD_DOOR:
+        return json_string_value(json_array_get(door, 1));
+    case CARD_PHONE:
+        return row_text(person, "phone");
+    case CARD_SURNAME:
+        return row_text(person, "name");
+    case CARD_FULL_NAME:
+        return row_text(person, "full_name");
+    default:
+        return row_text(person, "children");
+    }
+}
+
 const char *card_details_say(const struct card_details *details, int part, struct arena *arena)
 {
     json_t *person = json_loads(details->person.json, 0, NULL);
-    const json_t *door = json_object_get(json_object_get(person, "shown"), "door");
-    const char *words = part == CARD_DOOR        ? json_string_value(json_array_get(door, 1))
-                        : part == CARD_PHONE     ? row_text(person, "phone")
-                        : part == CARD_SURNAME   ? row_text(person, "name")
-                        : part == CARD_FULL_NAME ? row_text(person, "full_name")
-                                                 : row_text(person, "children");
+    const char *words = read_part(person, part);
     words = arena_printf(arena, "%s%s", words != NULL ? words : "",
                          part == CARD_SURNAME ? row_text(person, "address") : "");
     json_decref(person);

@@ -55,8 +55,10 @@ static enum bearing find_bearing(const struct draft *draft, const struct request
         return SERVICE_IS_OPEN;
     }
     uint64_t chosen = draft->answers[field].chosen;
-    return chosen != 0 && (chosen >> option & 1) == 0 ? SERVICE_IS_OFF
-           : draft_is_sealed(draft, kind, field) || kind->fields[field].class != FIELD_CLASS_OPEN
+    if (chosen != 0 && (chosen >> option & 1) == 0) {
+        return SERVICE_IS_OFF;
+    }
+    return draft_is_sealed(draft, kind, field) || kind->fields[field].class != FIELD_CLASS_OPEN
                ? SERVICE_IS_PERSONAL
                : SERVICE_IS_OPEN;
 }

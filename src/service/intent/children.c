@@ -42,9 +42,10 @@ bool draft_renames_several(const struct draft *draft)
 
 size_t draft_count_children(const struct draft *draft)
 {
-    return draft->seats < 1                    ? 1
-           : draft->seats > DRAFT_CHILDREN_MAX ? DRAFT_CHILDREN_MAX
-                                               : (size_t)draft->seats;
+    if (draft->seats < 1) {
+        return 1;
+    }
+    return draft->seats > DRAFT_CHILDREN_MAX ? DRAFT_CHILDREN_MAX : (size_t)draft->seats;
 }
 
 bool draft_child_has_name(const struct draft *draft, size_t child)

@@ -54,6 +54,15 @@ size_t field_list_days(const struct field *field, const struct catalogue *catalo
     return n;
 }
 
+/* Returns the halves of the day `days_ahead` that can still be chosen at this second of today. */
+static uint64_t find_halves_ahead(int32_t days_ahead, int32_t second)
+{
+    if (days_ahead > 0 || second < 8 * HOUR_S) {
+        return HALF_MORNING | HALF_AFTERNOON;
+    }
+    return second < 12 * HOUR_S ? HALF_AFTERNOON : 0;
+}
+
 uint64_t field_offer_halfdays(const struct field *field, const struct catalogue *catalogue,
                               const char *station, instant now)
 {
@@ -67,9 +76,7 @@ uint64_t field_offer_halfdays(const struct field *field, const struct catalogue 
         if (halves == 0) {
             continue;
         }
-        halves &= d > 0 || second < 8 * HOUR_S ? HALF_MORNING | HALF_AFTERNOON
-                  : second < 12 * HOUR_S       ? HALF_AFTERNOON
-                                               : 0;
+        halves &= find_halves_ahead(d, second);
         offered |= halves << (2 * d);
         /* A day that is over counts among the days, unless nothing would be left. */
         left -= halves != 0 || left > 1;

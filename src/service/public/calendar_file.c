@@ -118,10 +118,11 @@ static void put_event(struct buf *out, uint64_t id, const struct station *statio
                view->created_at, id, view->events_len + view->events_more);
     put_times(out, reading);
     put_property(out, "SUMMARY", title);
-    put_property(out, "LOCATION",
-                 station == NULL ? place
-                                 : arena_printf(arena, "%s%s%s", text_in(station->name, lang),
-                                                place[0] != '\0' ? " · " : "", place));
+    if (station != NULL) {
+        place = arena_printf(arena, "%s%s%s", text_in(station->name, lang),
+                             place[0] != '\0' ? " · " : "", place);
+    }
+    put_property(out, "LOCATION", place);
     put_property(out, "DESCRIPTION",
                  arena_printf(arena, "%s%s%s", say_facts(reading, facts),
                               say_fact(reading, MSG_TO_CALENDAR_PHONE,

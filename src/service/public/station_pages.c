@@ -94,6 +94,18 @@ static bool is_available(struct ledger_call *call)
     return call->keys != NULL && public_switch_is_on(call->store);
 }
 
+static enum msg explain_no_codes(enum code_supply codes)
+{
+    switch (codes) {
+    case CODES_NO_CHANNEL:
+        return MSG_STATION_LINKS_NO_CHANNEL;
+    case CODES_FAILING:
+        return MSG_STATION_LINKS_FAILING;
+    default:
+        return MSG_STATION_LINKS_USED_UP;
+    }
+}
+
 static bool show(struct ledger_call *call)
 {
     const struct station *station = catalogue_find_station(call->catalogue, call->station);
@@ -113,11 +125,7 @@ static bool show(struct ledger_call *call)
     }
     enum code_supply codes = sent_codes_find_supply(call->store, call->station, call->now);
     if (station->confirms_phones && codes != CODES_READY) {
-        ledger_note(call, OUTLINE_CAUTION,
-                    LT(call, codes == CODES_NO_CHANNEL ? MSG_STATION_LINKS_NO_CHANNEL
-                             : codes == CODES_FAILING  ? MSG_STATION_LINKS_FAILING
-                                                       : MSG_STATION_LINKS_USED_UP),
-                    NULL);
+        ledger_note(call, OUTLINE_CAUTION, LT(call, explain_no_codes(codes)), NULL);
     }
     ledger_fact(call, LT(call, MSG_STATION_PAGE_HOME), home);
     for (enum station_page page = 0; page < STATION_PAGE_WALLS; page++) {

@@ -27,7 +27,8 @@ bool public_switch_takes_photos(const struct catalogue *catalogue, const char *k
 
 enum status public_switch_set(struct store *store, bool is_on)
 {
-    return public_switch_is_on(store) == is_on
-               ? OK
-               : store_setting_set(store, key, is_on ? "on" : "off");
+    if (public_switch_is_on(store) == is_on) {
+        return OK;
+    }
+    return store_setting_set(store, key, is_on ? "on" : "off");
 }

@@ -120,10 +120,11 @@ void public_ticket_find(struct store *store, struct arena *arena, const char *re
         return;
     }
     bool is_known = read_view(store, arena, out->number, out);
-    enum token_proof proof = token[0] == '\0' ? PROOF_NONE
-                             : str_copy(out->token, sizeof out->token, token)
-                                 ? check_token(store, out->number, token, is_known)
-                                 : PROOF_FORGED;
+    enum token_proof proof = PROOF_NONE;
+    if (token[0] != '\0') {
+        bool fits = str_copy(out->token, sizeof out->token, token);
+        proof = fits ? check_token(store, out->number, token, is_known) : PROOF_FORGED;
+    }
     if (proof == PROOF_FORGED) {
         *out = (struct public_ticket){.access = ACCESS_FORGED};
         return;

@@ -92,9 +92,12 @@ const char *crisis_form_say_reading(const struct catalogue *catalogue, struct cr
         bool is_night = escalation_after_night(settings, now) > now;
         return text_get(lang, is_night ? MSG_CRY_TOLD_AT_NIGHT : MSG_CRY_TOLD);
     }
-    size_t urgent = 0, n = form.urgency != NULL ? 1
-                           : form.kind != NULL  ? form.kind->urgencies_len
-                                                : 0;
+    size_t urgent = 0, n = 0;
+    if (form.urgency != NULL) {
+        n = 1;
+    } else if (form.kind != NULL) {
+        n = form.kind->urgencies_len;
+    }
     for (size_t i = 0; i < n; i++) {
         const struct urgency *one = form.urgency != NULL ? form.urgency : &form.kind->urgencies[i];
         instant due_at =
@@ -102,7 +105,9 @@ const char *crisis_form_say_reading(const struct catalogue *catalogue, struct cr
         urgent += escalation_is_urgent(settings, one) ||
                   escalation_is_due_early(settings, one, now, due_at);
     }
-    return urgent == 0 || form.is_offline ? usual
-           : urgent == n                  ? text_get(lang, MSG_CRISIS_READ_URGENT)
-                         : text_fmt(arena, lang, MSG_CRISIS_READ_UNLESS_URGENT, usual);
+    if (urgent == 0 || form.is_offline) {
+        return usual;
+    }
+    return urgent == n ? text_get(lang, MSG_CRISIS_READ_URGENT)
+                       : text_fmt(arena, lang, MSG_CRISIS_READ_UNLESS_URGENT, usual);
 }

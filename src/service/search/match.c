@@ -83,14 +83,23 @@ static float source_weight(const struct matcher *matcher, const struct trial *tr
     case SOURCE_NAME:
         return 0.35F + 0.75F * share + (is_begun ? 0.3F : 0);
     case SOURCE_FOUND_BY:
-        return is_whole ? 1 : 0.25F + 0.35F * share + (is_begun ? 0.2F : 0);
+        if (is_whole) {
+            return 1;
+        }
+        return 0.25F + 0.35F * share + (is_begun ? 0.2F : 0);
     case SOURCE_LINE:
     case SOURCE_CHOICE:
         return 0.3F + 0.3F * share;
     case SOURCE_MORE:
         return 0.17F;
     case SOURCE_WORD:
-        return is_whole ? 1 : (is_begun ? 0.7F : is_chinese(matcher, trial) ? 0.45F : 0.3F) * share;
+        if (is_whole) {
+            return 1;
+        }
+        if (is_begun) {
+            return 0.7F * share;
+        }
+        return (is_chinese(matcher, trial) ? 0.45F : 0.3F) * share;
     case SOURCE_HINT:
         return is_whole ? 0.45F : 0;
     case SOURCE_PAIR:
@@ -115,7 +124,10 @@ static float length_weight(const struct matcher *matcher, const struct trial *tr
     if (is_everything(matcher, trial)) {
         return 1;
     }
-    return matcher->phrase->len > 1 ? 0.2F : trial->has_sound ? 0.45F : 0.7F;
+    if (matcher->phrase->len > 1) {
+        return 0.2F;
+    }
+    return trial->has_sound ? 0.45F : 0.7F;
 }
 
 /* Whether a part of a phrase can be taken for a word. */
@@ -190,8 +202,14 @@ static void record(struct matcher *matcher, const struct trial *trial)
         value *= filler_half_share;
     } else if (span->is_filler && !is_everything(matcher, trial)) {
         bool is_listed = is_whole && (source <= SOURCE_FOUND_BY || source >= SOURCE_WORD);
-        /* In pinyin it is more often the filler than a word that sounds like it. */
-        value *= !is_listed ? 0 : trial->len == 1 ? 0.3F : trial->has_sound ? 0.45F : 0.7F;
+        if (!is_listed) {
+            value = 0;
+        } else if (trial->len == 1) {
+            value *= 0.3F;
+        } else {
+            /* In pinyin it is more often the filler than a word that sounds like it. */
+            value *= trial->has_sound ? 0.45F : 0.7F;
+        }
     }
     if (value > 0) {
         struct match *match = arena_alloc(matcher->arena, sizeof *match);

@@ -32,10 +32,13 @@ static void add_step(struct lattice *lattice, const struct step **list, struct s
     *kept = step;
     kept->next = *list;
     *list = kept;
-    uint64_t *kind = step.slip >= SLIP_NEXT_KEY  ? &starts->typo
-                     : step.slip == SLIP_INITIAL ? &starts->initial
-                                                 : &starts->plain;
-    *kind |= position_bit(step.start);
+    if (step.slip >= SLIP_NEXT_KEY) {
+        starts->typo |= position_bit(step.start);
+    } else if (step.slip == SLIP_INITIAL) {
+        starts->initial |= position_bit(step.start);
+    } else {
+        starts->plain |= position_bit(step.start);
+    }
     starts->ends |= position_bit(step.end);
 }
 

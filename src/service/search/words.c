@@ -41,9 +41,22 @@ static void read_run(const char **at, const char *end, struct token *out)
     }
 }
 
-bool token_next(const char **at, const char *end, struct token *out)
+static enum token_gap gap_of(uint32_t point)
 {
     enum { WIDE_SPACE = 0x3000 };
+    switch (point) {
+    case '-':
+        return GAP_HYPHEN;
+    case ' ':
+    case WIDE_SPACE:
+        return GAP_SPACE;
+    default:
+        return GAP_PUNCTUATION;
+    }
+}
+
+bool token_next(const char **at, const char *end, struct token *out)
+{
     out->gap = GAP_NONE;
     out->point = 0;
     out->len = 0;
@@ -58,9 +71,7 @@ bool token_next(const char **at, const char *end, struct token *out)
         } else if (plain_letter(point) != 0) {
             read_run(at, end, out);
         } else {
-            enum token_gap gap = point == '-'                          ? GAP_HYPHEN
-                                 : point == ' ' || point == WIDE_SPACE ? GAP_SPACE
-                                                                       : GAP_PUNCTUATION;
+            enum token_gap gap = gap_of(point);
             out->gap = gap > out->gap ? gap : out->gap;
             *at += bytes;
         }

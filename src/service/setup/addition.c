@@ -190,9 +190,10 @@ bool installer_has_room(const json_t *tiles, const json_t *tile)
         const char *other = json_word(json_array_get(tiles, i), "size");
         n += str_equal(str_equal(other, "normal") ? "" : other, size);
     }
-    return n < (size[0] == '\0'            ? MENU_NORMAL_MAX
-                : str_equal(size, "large") ? MENU_LARGE_MAX
-                                           : MENU_BAR_MAX);
+    if (size[0] == '\0') {
+        return n < MENU_NORMAL_MAX;
+    }
+    return n < (str_equal(size, "large") ? MENU_LARGE_MAX : MENU_BAR_MAX);
 }
 
 static bool has_way(const json_t *tiles, const json_t *tile)

@@ -76,11 +76,11 @@ static const char *make_id(const struct installer *installer, const struct examp
 static const char *name_role(struct arena *arena, const struct section *section,
                              const char *audience, const char *id)
 {
+    if (section->kind == CONTENT_MENU) {
+        return arena_printf(arena, "%s/%s", section->key, audience);
+    }
     bool is_only = section->form == SECTION_ONE && section->scope == SCOPE_STATION;
-    return arena_printf(arena, "%s/%s", section->key,
-                        section->kind == CONTENT_MENU ? audience
-                        : is_only                     ? ""
-                                                      : id);
+    return arena_printf(arena, "%s/%s", section->key, is_only ? "" : id);
 }
 
 /* Returns `id` without the station's prefix and the suffix such as "-v2" that make_id adds. Returns
@@ -112,10 +112,11 @@ static json_t *list_roles(const struct installer *installer)
     {
         const struct section *section = section_of_name(&examples->sections, name);
         const char *id = json_word(object, "id"), *stem = strip_id(installer, id);
-        const char *role = section != NULL
-                               ? name_role(examples->arena, section, json_word(object, "audience"),
-                                           stem != NULL ? stem : id)
-                               : NULL;
+        const char *role = NULL;
+        if (section != NULL) {
+            role = name_role(examples->arena, section, json_word(object, "audience"),
+                             stem != NULL ? stem : id);
+        }
         if (role != NULL && (stem != NULL || json_object_get(roles, role) == NULL)) {
             json_object_set_new(roles, role, json_string(id));
         }
@@ -136,7 +137,11 @@ void installer_begin(struct installer *installer, struct examples *examples, con
                                        node_word(one->node, "audience"), find_stem(examples, one)));
         if (one->is_shared && one->section->kind == CONTENT_REQUEST && str_equal(id, one->id)) {
             const char *copy = shared_find_own(content, station, id);
-            id = copy != NULL ? copy : installer_is_declined(installer, one) ? "" : id;
+            if (copy != NULL) {
+                id = copy;
+            } else if (installer_is_declined(installer, one)) {
+                id = "";
+            }
         }
         one->own = id[0] != '\0' ? arena_strdup(examples->arena, id) : NULL;
         one->is_new = false;

@@ -28,9 +28,13 @@ json_t *question_find_value(const json_t *object, const char *path, struct arena
         size_t len = strcspn(path, ".");
         const char *step = arena_strndup(arena, path, len);
         int64_t place = 0;
-        object = !json_is_array(object)                   ? json_object_get(object, step)
-                 : str_to_int(step, 0, INT32_MAX, &place) ? json_array_get(object, (size_t)place)
-                                                          : stated_find_entry(object, step);
+        if (!json_is_array(object)) {
+            object = json_object_get(object, step);
+        } else if (str_to_int(step, 0, INT32_MAX, &place)) {
+            object = json_array_get(object, (size_t)place);
+        } else {
+            object = stated_find_entry(object, step);
+        }
         path += len + (path[len] == '.');
     }
     return (json_t *)object;
@@ -77,9 +81,11 @@ static const char *spell_value(struct slot slot, const json_t *value, bool is_in
     if (is_in_words && json_day(value) != 0) {
         return text_date(slot.arena, slot.lang, instant_of_day(json_day(value), 0));
     }
-    return n > 0                    ? text_join(slot.arena, slot.lang, parts, n)
-           : json_is_integer(value) ? text_number(slot.arena, json_integer_value(value))
-                                    : json_text(value, slot.lang);
+    if (n > 0) {
+        return text_join(slot.arena, slot.lang, parts, n);
+    }
+    return json_is_integer(value) ? text_number(slot.arena, json_integer_value(value))
+                                  : json_text(value, slot.lang);
 }
 
 static const char *read_value(struct slot slot)
@@ -111,9 +117,14 @@ static const struct rule *find_rule(const struct question *question)
 
 enum moment_kind question_find_moment(const struct question *question)
 {
-    return question->type == QUESTION_EVE     ? MOMENT_TIME
-           : question->type == QUESTION_VALUE ? typed_key_find_moment(find_rule(question))
-                                              : MOMENT_NONE;
+    switch (question->type) {
+    case QUESTION_EVE:
+        return MOMENT_TIME;
+    case QUESTION_VALUE:
+        return typed_key_find_moment(find_rule(question));
+    default:
+        return MOMENT_NONE;
+    }
 }
 
 static json_t *parse_value(struct slot slot, const char *typed, const char **problem)
@@ -247,10 +258,13 @@ static const char *read_span(struct slot slot, const char *typed, struct opening
     struct opening_day day = {0};
     enum msg problem = spans_find_problem(joined, &day);
     *out = day.spans[0];
-    return day.n == 1 ? NULL
-                      : text_get(slot.lang, problem == MSG_HOURS_BACKWARDS ? MSG_QUESTIONS_BACKWARDS
-                                            : problem == MSG_HOURS_AMBIGUOUS ? problem
-                                                                             : MSG_QUESTIONS_HOURS);
+    if (day.n == 1) {
+        return NULL;
+    }
+    if (problem == MSG_HOURS_BACKWARDS) {
+        return text_get(slot.lang, MSG_QUESTIONS_BACKWARDS);
+    }
+    return text_get(slot.lang, problem == MSG_HOURS_AMBIGUOUS ? problem : MSG_QUESTIONS_HOURS);
 }
 
 static json_t *make_clock(int32_t second)
@@ -304,9 +318,10 @@ static const char *read_people(struct slot slot)
 {
     json_int_t turns = question_count_turns(slot.holder, slot.arena),
                places = get_number(slot.holder, slot.key);
-    return turns < 0                          ? NULL
-           : turns > 0 && places % turns == 0 ? text_number(slot.arena, places / turns)
-                                              : "";
+    if (turns < 0) {
+        return NULL;
+    }
+    return turns > 0 && places % turns == 0 ? text_number(slot.arena, places / turns) : "";
 }
 
 static const char *write_people(struct slot slot, const char *typed)
@@ -485,6 +500,14 @@ const char *question_say(const struct question *question, const json_t *object)
     }
 }
 
+static enum msg choose_rhythm_group(const struct recurrence *days)
+{
+    if (days->month_day != 0) {
+        return MSG_QUESTIONS_MONTHLY;
+    }
+    return days->nth != 0 ? MSG_QUESTIONS_MONTHLY_WEEKDAY : MSG_QUESTIONS_WEEKLY;
+}
+
 /* Fills `all` with the choices for how an event repeats, and returns their number. Rare ones (a
  * fifth week, a quarter's end) are listed only if they are the current answer. Combinations of
  * weekdays are left out, because the form has checkboxes for them. */
@@ -498,9 +521,7 @@ static size_t list_rhythms(const struct question *question, struct question_choi
             continue;
         }
         const char *code = rhythm_encode(&days, arena);
-        enum msg group = days.month_day != 0 ? MSG_QUESTIONS_MONTHLY
-                         : days.nth != 0     ? MSG_QUESTIONS_MONTHLY_WEEKDAY
-                                             : MSG_QUESTIONS_WEEKLY;
+        enum msg group = choose_rhythm_group(&days);
         if ((days.kind != RECUR_QUARTER_END_DAY && days.nth != FIFTH_WEEK) ||
             (question->typed != NULL && str_equal(question->typed, code))) {
             all[n++] = (struct question_choice){text_get(question->lang, group), code,

@@ -134,9 +134,12 @@ static const struct example *find_home(const struct examples *examples, const ch
 {
     const struct example *example = examples_find(examples, name, NULL);
     const char *target = example != NULL ? node_word(example->node, "target") : "";
-    const char *section = str_equal(target, "request")  ? "requests"
-                          : str_equal(target, "series") ? target
-                                                        : NULL;
+    const char *section = NULL;
+    if (str_equal(target, "request")) {
+        section = "requests";
+    } else if (str_equal(target, "series")) {
+        section = target;
+    }
     return example == NULL || section == NULL
                ? example
                : examples_find(examples,

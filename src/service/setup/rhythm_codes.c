@@ -104,10 +104,11 @@ void rhythm_store(json_t *object, const struct recurrence *days)
 /* Reads "9:00" or "14:00" around this colon of the text. */
 static const char *find_clock(const char *text, const char *colon, struct arena *arena)
 {
-    return colon == NULL || colon - text < 2
-               ? ""
-               : arena_printf(arena, "%c%.4s", strchr("12", colon[-2]) != NULL ? colon[-2] : '0',
-                              colon - 1);
+    if (colon == NULL || colon - text < 2) {
+        return "";
+    }
+    return arena_printf(arena, "%c%.4s", strchr("12", colon[-2]) != NULL ? colon[-2] : '0',
+                        colon - 1);
 }
 
 void rhythm_unpack(json_t *service, struct arena *arena)

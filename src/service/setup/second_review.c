@@ -123,7 +123,11 @@ static bool has_phone(const char *text)
     for (const char *at = text; *at != '\0' && digits < PHONE_LEAST_DIGITS;) {
         size_t bytes = 0;
         uint32_t sign = sign_meant(utf8_next(at, strlen(at), &bytes));
-        digits = sign >= '0' && sign <= '9' ? digits + 1 : sign == ' ' || sign == '-' ? digits : 0;
+        if (sign >= '0' && sign <= '9') {
+            digits++;
+        } else if (sign != ' ' && sign != '-') {
+            digits = 0;
+        }
         at += bytes;
     }
     return digits == PHONE_LEAST_DIGITS;
@@ -183,19 +187,21 @@ static void ask(struct fact_search *search, struct fact_place place, enum questi
     const struct rule *rule = rule_find(place.shape, place.key);
     const char *label = key_words(search->lang, "key", place.shape->word, place.key);
     label = label != NULL ? label : key_words(search->lang, "key", "any", place.key);
+    if (type == QUESTION_HOURS) {
+        label = text_get(search->lang, MSG_SETUP_COPY_HOURS);
+    } else if (label == NULL) {
+        label = text_get(search->lang, MSG_PROGRAMMES_OTHER_KEY);
+    }
     struct node *entry = tree_make(search->arena, NODE_MAP);
     (void)tree_set(search->arena, entry, "key", tree_text(search->arena, place.path));
-    struct question question = {
-        .label = type == QUESTION_HOURS ? text_get(search->lang, MSG_SETUP_COPY_HOURS)
-                 : label != NULL        ? label
-                                        : text_get(search->lang, MSG_PROGRAMMES_OTHER_KEY),
-        .type = type,
-        .is_optional = rule->presence == OPTIONAL && rule->item == NULL && type != QUESTION_HOURS &&
-                       type != QUESTION_RHYTHM,
-        .examples = search->second->examples,
-        .example = search->example,
-        .entry = entry,
-        .lang = search->lang};
+    struct question question = {.label = label,
+                                .type = type,
+                                .is_optional = rule->presence == OPTIONAL && rule->item == NULL &&
+                                               type != QUESTION_HOURS && type != QUESTION_RHYTHM,
+                                .examples = search->second->examples,
+                                .example = search->example,
+                                .entry = entry,
+                                .lang = search->lang};
     const char *answer = question_read(&question, object, LANG_ZH);
     if (answer == NULL) {
         return;

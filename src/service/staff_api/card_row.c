@@ -33,11 +33,14 @@ static const char *say_time(const struct ticket_reading *reading,
     if (line == NULL && reading->view.closed_at != 0) {
         line = find_line(told, LINE_SUMMARY);
     }
-    return line == NULL ? ""
-           : reading->view.is_request
-               ? text_fmt(reading->arena, reading->lang, MSG_PRESENT_SLIP_LINE,
-                          line->promise != NULL ? line->promise : line->label, line->value)
-               : line->value;
+    if (line == NULL) {
+        return "";
+    }
+    if (!reading->view.is_request) {
+        return line->value;
+    }
+    return text_fmt(reading->arena, reading->lang, MSG_PRESENT_SLIP_LINE,
+                    line->promise != NULL ? line->promise : line->label, line->value);
 }
 
 /* Whether the holder is expected to check in later today. */

@@ -48,7 +48,10 @@ static enum officer_list choose_list(const struct request_reader *reader, struct
     instant due_at = query_int(row, AT_DUE), agreed_at = query_int(row, AT_AGREED);
     bool is_today = urgency != URGENCY_USUAL || query_int(row, AT_NEEDS_HER) != 0 ||
                     request_is_late(due_at, tonight) || (agreed_at != 0 && agreed_at < tonight);
-    return is_filed ? OFFICER_WAITING : is_today ? OFFICER_TODAY : OFFICER_LATER;
+    if (is_filed) {
+        return OFFICER_WAITING;
+    }
+    return is_today ? OFFICER_TODAY : OFFICER_LATER;
 }
 
 static void find_tickets(const struct request_reader *reader, struct found found[OFFICER_LISTS],

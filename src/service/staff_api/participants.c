@@ -203,11 +203,13 @@ const char *participants_say_answer(const struct series *series, const struct pa
         return is_same ? one->answer
                        : text_fmt(arena, lang, MSG_OWN_QUESTION_EARLIER, one->answer, one->asked);
     }
-    return text_is_empty(series->question)
-               ? NULL
-               : text_get(lang, one->is_erased ? MSG_OWN_QUESTION_UNREADABLE
-                                : is_same      ? MSG_OWN_QUESTION_UNANSWERED
-                                               : MSG_OWN_QUESTION_NOT_ASKED);
+    if (text_is_empty(series->question)) {
+        return NULL;
+    }
+    if (one->is_erased) {
+        return text_get(lang, MSG_OWN_QUESTION_UNREADABLE);
+    }
+    return text_get(lang, is_same ? MSG_OWN_QUESTION_UNANSWERED : MSG_OWN_QUESTION_NOT_ASKED);
 }
 
 int64_t participants_read_total(struct store *store, const char *session)

@@ -49,11 +49,20 @@ static enum room_use find_use(const struct room_stretch *slot, const struct book
         return ROOM_OPEN_TO_ALL;
     }
     struct verdict verdict = booking_offer(facts, now).verdict;
-    return verdict.code == VERDICT_ACCEPTED    ? ROOM_FREE
-           : slot->booked > 0                  ? ROOM_BOOKED
-           : verdict.reason == REASON_NOT_OPEN ? ROOM_NOT_YET
-           : verdict.reason == REASON_CLOSED   ? ROOM_TOO_LATE
-                                               : ROOM_AWAITED;
+    if (verdict.code == VERDICT_ACCEPTED) {
+        return ROOM_FREE;
+    }
+    if (slot->booked > 0) {
+        return ROOM_BOOKED;
+    }
+    switch (verdict.reason) {
+    case REASON_NOT_OPEN:
+        return ROOM_NOT_YET;
+    case REASON_CLOSED:
+        return ROOM_TOO_LATE;
+    default:
+        return ROOM_AWAITED;
+    }
 }
 
 static struct room_stretch describe_slot(const struct session_walk *walk,
@@ -96,10 +105,17 @@ static bool is_continued(const struct room_stretch *last, const struct room_stre
         day_of_instant(last->starts_at) != day_of_instant(slot->starts_at)) {
         return false;
     }
-    return slot->use == ROOM_BOOKED
-               ? str_equal(last->session, slot->session) && last->booked == slot->booked
-           : slot->use == ROOM_EVENT ? str_equal(last->event->id, slot->event->id)
-                                     : slot->use != ROOM_FREE && slot->use != ROOM_AWAITED;
+    switch (slot->use) {
+    case ROOM_BOOKED:
+        return str_equal(last->session, slot->session) && last->booked == slot->booked;
+    case ROOM_EVENT:
+        return str_equal(last->event->id, slot->event->id);
+    case ROOM_FREE:
+    case ROOM_AWAITED:
+        return false;
+    default:
+        return true;
+    }
 }
 
 struct room_hours room_hours_read(struct store *store, const struct series *room,

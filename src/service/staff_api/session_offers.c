@@ -40,8 +40,10 @@ static void add_offer(struct store *store, const struct session_ref *ref, struct
 static int by_start(const void *a, const void *b)
 {
     const struct session_offer *x = a, *y = b;
-    return x->starts_at != y->starts_at ? (x->starts_at < y->starts_at ? -1 : 1)
-                                        : strcmp(x->id, y->id);
+    if (x->starts_at != y->starts_at) {
+        return x->starts_at < y->starts_at ? -1 : 1;
+    }
+    return strcmp(x->id, y->id);
 }
 
 size_t session_offers_list(struct store *store, const struct series *series, instant now,

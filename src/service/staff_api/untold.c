@@ -65,20 +65,26 @@ static instant find_former_time(const struct concerned_row *row)
     /* She may have heard of the offered place before its time changed. */
     bool knows_other_time = row->known.state == TERMS_PLACE && row->known.off == TERMS_ON &&
                             row->known.comes_at != row->truth.comes_at;
-    return is_promoted(row) && !knows_other_time ? 0
-           : row->known.off == TERMS_OFF         ? row->truth.comes_at
-                                                 : row->known.comes_at;
+    if (is_promoted(row) && !knows_other_time) {
+        return 0;
+    }
+    return row->known.off == TERMS_OFF ? row->truth.comes_at : row->known.comes_at;
 }
 
 /* Returns whether the change concerns a booking's time, so that booking_say_change can describe
  * it. */
 static bool is_change_of_time(const struct concerned_row *row)
 {
-    bool has_times =
-        row->truth.comes_at != 0 && row->known.comes_at != 0 && (row->news & TERM_STATE) == 0;
-    return !row->is_request && (row->truth.off == TERMS_OFF ? row->known.comes_at != 0
-                                : is_promoted(row)          ? row->truth.comes_at != 0
-                                                            : has_times);
+    if (row->is_request) {
+        return false;
+    }
+    if (row->truth.off == TERMS_OFF) {
+        return row->known.comes_at != 0;
+    }
+    if (is_promoted(row)) {
+        return row->truth.comes_at != 0;
+    }
+    return row->truth.comes_at != 0 && row->known.comes_at != 0 && (row->news & TERM_STATE) == 0;
 }
 
 static void add_change(struct sentence *s, const struct concerned_row *row)
@@ -138,15 +144,25 @@ static void add_details(struct sentence *s, const struct concerned_row *row)
     }
 }
 
+static enum msg describe_new_state(const struct ticket_terms *truth)
+{
+    switch (truth->state) {
+    case TERMS_OPEN:
+        return MSG_UNTOLD_REOPENED;
+    case TERMS_DONE:
+        return MSG_UNTOLD_DONE;
+    case TERMS_FINISHED:
+        return MSG_UNTOLD_FINISHED;
+    default:
+        return MSG_UNTOLD_UNDONE;
+    }
+}
+
 static void add_request(struct sentence *s, const struct concerned_row *row)
 {
     const struct ticket_terms *known = &row->known, *truth = &row->truth;
-    if ((row->news & TERM_STATE) != 0 && truth->state == TERMS_OPEN) {
-        ADD_PLAIN(s, MSG_UNTOLD_REOPENED);
-    } else if ((row->news & TERM_STATE) != 0) {
-        ADD_PLAIN(s, truth->state == TERMS_DONE       ? MSG_UNTOLD_DONE
-                     : truth->state == TERMS_FINISHED ? MSG_UNTOLD_FINISHED
-                                                      : MSG_UNTOLD_UNDONE);
+    if ((row->news & TERM_STATE) != 0) {
+        ADD_PLAIN(s, describe_new_state(truth));
     }
     if ((row->news & TERM_VISIT) != 0 && known->visit_at != 0) {
         ADD(s, MSG_UNTOLD_VISIT_OFF, say_hours(s, known->visit_at, known->visit_until));
@@ -288,6 +304,18 @@ void untold_put_for_hand_over(const struct desk *desk, struct buf *out)
 
 /* ---- the notes that staff have written for the resident ---- */
 
+static bool is_result_event(const struct ticket_terms *truth, const char *kind)
+{
+    switch (truth->state) {
+    case TERMS_UNDONE:
+        return str_equal(kind, "refuse") || str_equal(kind, EVENT_REFERRAL);
+    case TERMS_DONE:
+        return str_equal(kind, "done");
+    default:
+        return str_equal(kind, JOB_EVENT_FINISHED);
+    }
+}
+
 static bool is_untold(const struct concerned_row *row, const struct ticket_view *view, size_t i)
 {
     const char *kind = view->events[i].kind;
@@ -299,10 +327,7 @@ static bool is_untold(const struct concerned_row *row, const struct ticket_view 
         return later < view->unread;
     }
     bool has_result = (row->news & TERM_STATE) != 0 && row->truth.state != TERMS_OPEN;
-    bool is_result =
-        row->truth.state == TERMS_UNDONE
-            ? str_equal(kind, "refuse") || str_equal(kind, EVENT_REFERRAL)
-            : str_equal(kind, row->truth.state == TERMS_DONE ? "done" : JOB_EVENT_FINISHED);
+    bool is_result = is_result_event(&row->truth, kind);
     return later == 0 &&
            ((has_result && is_result) || ((row->news & TERM_DUE) != 0 && str_equal(kind, "delay")));
 }

@@ -113,9 +113,13 @@ static void confirm_card(struct handling *h, const unsigned char contact[HASH_SI
         h->call->is_disk_full
             ? ERR_FULL
             : card_confirm_number(h->server->store, wire_text(h->body, "card"), contact, now_of(h));
-    buf_puts(out, status == OK              ? "{\"confirmed\":true}"
-                  : status == ERR_NOT_FOUND ? "{\"refused\":\"other_number\"}"
-                                            : "{\"refused\":\"busy\"}");
+    if (status == OK) {
+        buf_puts(out, "{\"confirmed\":true}");
+    } else if (status == ERR_NOT_FOUND) {
+        buf_puts(out, "{\"refused\":\"other_number\"}");
+    } else {
+        buf_puts(out, "{\"refused\":\"busy\"}");
+    }
 }
 
 /* The hub computes the contact key itself, so that a code opens no other number's records. */

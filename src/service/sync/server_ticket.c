@@ -238,9 +238,10 @@ void server_ask_ticket(struct handling *h, struct buf *out)
     struct ticket said;
     const char *token = wire_text(h->body, "token");
     bool is_number = number_parse(wire_text(h->body, "ticket"), number);
-    enum token_proof proof = token[0] == '\0' ? PROOF_NONE
-                             : is_number      ? token_check(h->server->store, number, token, &said)
-                                              : PROOF_FORGED;
+    enum token_proof proof = PROOF_NONE;
+    if (token[0] != '\0') {
+        proof = is_number ? token_check(h->server->store, number, token, &said) : PROOF_FORGED;
+    }
     if (proof == PROOF_FORGED || !is_number) {
         buf_printf(out, "{\"ticket\":null,\"forged\":%s}",
                    proof == PROOF_FORGED ? "true" : "false");
@@ -277,11 +278,9 @@ void server_ask_ticket(struct handling *h, struct buf *out)
     buf_puts(out, ",\"dates\":");
     if (rights.shows_details) {
         query_dates_json(h->server->store, number, out);
+        put_party(h, number, has_code, out);
     } else {
         buf_puts(out, "[]");
-    }
-    if (rights.shows_details) {
-        put_party(h, number, has_code, out);
     }
     if (has_code || (claim.proof == NUMBER_WITH_PHONE && rights.may_move)) {
         put_code(h, number, token, out);

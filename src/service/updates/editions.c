@@ -86,11 +86,17 @@ static const json_t *find_versions(struct editions *editions, const struct examp
         arena_printf(editions->arena, "%s/%s", example->section->key, example->id));
 }
 
+static enum node_kind node_kind_of(const json_t *value)
+{
+    if (json_is_object(value)) {
+        return NODE_MAP;
+    }
+    return json_is_array(value) ? NODE_LIST : NODE_SCALAR;
+}
+
 static struct node *make_tree(struct arena *arena, const json_t *value)
 {
-    struct node *node = tree_make(arena, json_is_object(value)  ? NODE_MAP
-                                         : json_is_array(value) ? NODE_LIST
-                                                                : NODE_SCALAR);
+    struct node *node = tree_make(arena, node_kind_of(value));
     struct node **tail = &node->first;
     const char *key;
     json_t *member;

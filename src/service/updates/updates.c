@@ -210,11 +210,19 @@ static void describe(const struct updates *updates, const struct installed_copy 
     for (int lang = 0; lang < LANG_COUNT; lang++) {
         struct wording wording = updates->wording;
         wording.lang = (enum lang)lang;
-        update->name[lang] = is_guide     ? text_get(wording.lang, MSG_ERRANDS_TITLE)
-                             : is_of_kind ? text_word(wording.lang, "editor_kind", named->kind)
-                                          : words_of_object(&wording, named->kind, object);
+        if (is_guide) {
+            update->name[lang] = text_get(wording.lang, MSG_ERRANDS_TITLE);
+        } else if (is_of_kind) {
+            update->name[lang] = text_word(wording.lang, "editor_kind", named->kind);
+        } else {
+            update->name[lang] = words_of_object(&wording, named->kind, object);
+        }
     }
-    update->icon = is_guide ? "stamp" : is_of_kind ? "" : json_word(object, "icon");
+    if (is_guide) {
+        update->icon = "stamp";
+    } else {
+        update->icon = is_of_kind ? "" : json_word(object, "icon");
+    }
     update->stamp = arena_printf(editions->arena, "s%08x", (unsigned)(stamp >> 32));
     update->is_declined = str_equal(
         json_word(base_versions_find_record(&updates->bases, first), "declined"), update->stamp);

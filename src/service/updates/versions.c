@@ -12,7 +12,10 @@ int versions_score_value(const json_t *own, const json_t *shipped, bool is_text)
     json_t *member;
     int score = 0;
     if (own == NULL || (!json_is_object(shipped) && !json_is_array(shipped))) {
-        return !json_equal(own, shipped) ? 0 : is_text ? TEXT_SCORE : VALUE_SCORE;
+        if (!json_equal(own, shipped)) {
+            return 0;
+        }
+        return is_text ? TEXT_SCORE : VALUE_SCORE;
     }
     json_object_foreach((json_t *)shipped, key, member)
     {

@@ -82,5 +82,8 @@ instant catalogue_due_as_chosen(const struct catalogue *catalogue, const struct 
             after = end;
         }
     }
-    return within != 0 ? within : after != 0 ? after : limit;
+    if (within != 0) {
+        return within;
+    }
+    return after != 0 ? after : limit;
 }

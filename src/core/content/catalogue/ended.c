@@ -85,6 +85,21 @@ bool ended_is_object(const struct catalogue *catalogue, enum content_kind kind, 
     return false;
 }
 
+/* Returns the kind of the tile's target, or CONTENT_KIND_COUNT if such a target cannot end. */
+static enum content_kind find_ending_kind(const struct menu_item *tile)
+{
+    switch (tile->target) {
+    case MENU_SERIES:
+        return CONTENT_SERIES;
+    case MENU_QUEUE:
+        return CONTENT_QUEUE;
+    case MENU_SUPPLIES:
+        return CONTENT_SUPPLY;
+    default:
+        return CONTENT_KIND_COUNT;
+    }
+}
+
 enum tile_offer ended_find_offer(const struct catalogue *catalogue, const char *station,
                                  const struct menu_item *tile, instant now)
 {
@@ -100,10 +115,7 @@ enum tile_offer ended_find_offer(const struct catalogue *catalogue, const char *
         (tile->target == MENU_PLAN && catalogue_find_plan(catalogue, station) == NULL)) {
         return TILE_NOT_OFFERED;
     }
-    enum content_kind kind = tile->target == MENU_SERIES     ? CONTENT_SERIES
-                             : tile->target == MENU_QUEUE    ? CONTENT_QUEUE
-                             : tile->target == MENU_SUPPLIES ? CONTENT_SUPPLY
-                                                             : CONTENT_KIND_COUNT;
+    enum content_kind kind = find_ending_kind(tile);
     return kind != CONTENT_KIND_COUNT && ended_is_object(catalogue, kind, tile->ref, now)
                ? TILE_ENDED
                : TILE_ON_OFFER;

@@ -82,7 +82,7 @@ static size_t measure_chinese(const char *text, size_t most)
 static void list_similar(struct grouping *grouping, const char *words, struct errand_topic *topic)
 {
     const char *end = words + strlen(words);
-    for (size_t len = 0; words<end; words += len> 0 ? len : 1) {
+    for (size_t len = 0; words < end; words += len > 0 ? len : 1) {
         len = measure_chinese(words, (size_t)(end - words));
         if (len < LEAST_BYTES) {
             continue;
@@ -216,7 +216,9 @@ const char *errands_summarise(const struct errand_topic *topic, enum lang lang, 
         }
     }
     const char *count = text_number(arena, (int64_t)topic->n);
-    return named == topic->n ? line
-           : line != NULL    ? text_fmt(arena, lang, MSG_ERRANDS_AND_MORE, line, count)
-                             : text_fmt(arena, lang, MSG_ERRANDS_COUNT, count);
+    if (named == topic->n) {
+        return line;
+    }
+    return line != NULL ? text_fmt(arena, lang, MSG_ERRANDS_AND_MORE, line, count)
+                        : text_fmt(arena, lang, MSG_ERRANDS_COUNT, count);
 }

@@ -101,9 +101,11 @@ static int compare_named(const void *a, const void *b)
 {
     const struct named_errand *left = a, *right = b;
     int order = strcmp(left->name, right->name);
-    return order != 0                  ? order
-           : left->rank != right->rank ? left->rank - right->rank
-                                       : strcmp(left->page->id, right->page->id);
+    if (order != 0) {
+        return order;
+    }
+    return left->rank != right->rank ? left->rank - right->rank
+                                     : strcmp(left->page->id, right->page->id);
 }
 
 /* Removes most of the errands whose name no other has, and returns how many errands are left. */

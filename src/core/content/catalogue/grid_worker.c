@@ -19,7 +19,10 @@ static const char *say_estates(const struct catalogue *catalogue, const char *st
             }
         }
     }
-    return n > 0 ? text_join(arena, lang, names, n) : wanted ? text_in(wanted->name, lang) : NULL;
+    if (n > 0) {
+        return text_join(arena, lang, names, n);
+    }
+    return wanted != NULL ? text_in(wanted->name, lang) : NULL;
 }
 
 const struct grid_worker *grid_worker_list(const struct catalogue *catalogue,

@@ -11,7 +11,10 @@ enum { LARGE_TILES = 6 };
  * page takes the place of one. */
 static inline size_t large_type_count_first(size_t tiles, bool is_wide)
 {
-    return tiles <= LARGE_TILES ? tiles : is_wide ? LARGE_TILES - 1 : LARGE_TILES;
+    if (tiles <= LARGE_TILES) {
+        return tiles;
+    }
+    return is_wide ? LARGE_TILES - 1 : LARGE_TILES;
 }
 
 #endif

@@ -36,18 +36,32 @@ instant namesakes_find_start(const struct catalogue *catalogue, const char *stat
     return 0;
 }
 
+static enum content_kind find_opened_kind(const struct service *service,
+                                          const struct request_kind *form)
+{
+    if (service->ways_len > 0 || service->settles[0] != '\0') {
+        return CONTENT_KIND_COUNT;
+    }
+    if (form != NULL) {
+        return CONTENT_REQUEST;
+    }
+    switch (service->action) {
+    case SERVICE_ACTION_SERIES:
+        return CONTENT_SERIES;
+    case SERVICE_ACTION_PAGE:
+        return CONTENT_PAGE;
+    default:
+        return CONTENT_KIND_COUNT;
+    }
+}
+
 /* What a service opens directly. The kind is CONTENT_KIND_COUNT if that is no single thing, or a
  * form with one of its questions answered. */
 static struct group_member find_opened(const struct catalogue *catalogue,
                                        const struct service *service, const char *station)
 {
     const struct request_kind *form = services_find_form(catalogue, service, station);
-    enum content_kind kind = service->ways_len > 0 || service->settles[0] != '\0'
-                                 ? CONTENT_KIND_COUNT
-                             : form != NULL                             ? CONTENT_REQUEST
-                             : service->action == SERVICE_ACTION_SERIES ? CONTENT_SERIES
-                             : service->action == SERVICE_ACTION_PAGE   ? CONTENT_PAGE
-                                                                        : CONTENT_KIND_COUNT;
+    enum content_kind kind = find_opened_kind(service, form);
     return (struct group_member){kind, form != NULL ? form->id : service->action_ref};
 }
 

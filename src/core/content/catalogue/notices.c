@@ -36,7 +36,10 @@ static int rank_of(const struct notice *notice, day_number today)
 {
     if (notice->closure != NULL) {
         int days = (int)(day_of_instant(notice->closure->from) - today);
-        return RANK_CLOSED + (days < 0 ? 0 : days < WEEK_DAYS ? days : WEEK_DAYS);
+        if (days < 0) {
+            return RANK_CLOSED;
+        }
+        return RANK_CLOSED + (days < WEEK_DAYS ? days : WEEK_DAYS);
     }
     if (notice->is_sudden) {
         return RANK_CLOSED;
@@ -48,9 +51,10 @@ static int rank_of(const struct notice *notice, day_number today)
     if (notice->until <= today + 1) {
         return RANK_ENDING;
     }
-    return notice->from == today         ? RANK_NEW
-           : notice->kind == NOTICE_NEWS ? RANK_NEWS
-                                         : RANK_CALLED_OFF;
+    if (notice->from == today) {
+        return RANK_NEW;
+    }
+    return notice->kind == NOTICE_NEWS ? RANK_NEWS : RANK_CALLED_OFF;
 }
 
 const struct notice *notices_find_shown(const struct catalogue *catalogue, const char *station,

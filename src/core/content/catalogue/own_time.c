@@ -29,9 +29,11 @@ const char *own_time_say_hours(const struct catalogue *catalogue, struct booked_
                                enum lang lang, struct arena *arena)
 {
     struct own_time own = own_time_find(catalogue, booked);
-    return own.comes_at == 0     ? text_get(lang, MSG_OWN_TIME_OPEN)
-           : booked.turn_at != 0 ? text_clock(arena, own.comes_at)
-                                 : text_span(arena, own.comes_at, own.leaves_at);
+    if (own.comes_at == 0) {
+        return text_get(lang, MSG_OWN_TIME_OPEN);
+    }
+    return booked.turn_at != 0 ? text_clock(arena, own.comes_at)
+                               : text_span(arena, own.comes_at, own.leaves_at);
 }
 
 const char *own_time_say_moment(instant comes_at, instant starts_at, instant now, enum lang lang,

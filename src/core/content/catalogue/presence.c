@@ -70,14 +70,13 @@ static struct present_duty find_in_shift(const struct catalogue *catalogue,
         duty->attends == DUTY_UNCHOSEN
             ? is_desk_time || days_contain(duty->dates, duty->dates_len, day_of_instant(at))
             : duty->attends == DUTY_AT_STATION;
+    const char *station_phone = is_at_station ? station->phone : station->night_phone;
     return (struct present_duty){.duty = duty,
                                  .is_certain =
                                      (duty->dates_len > 0 || !is_holiday) &&
                                      station_find_absence(station, duty, at, at + 1) == NULL,
                                  .is_at_station = is_at_station,
-                                 .phone = !duty->follows_phone ? duty->phone
-                                          : is_at_station      ? station->phone
-                                                               : station->night_phone};
+                                 .phone = duty->follows_phone ? station_phone : duty->phone};
 }
 
 size_t presence_list_duties(const struct catalogue *catalogue, const struct station *station,

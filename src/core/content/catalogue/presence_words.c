@@ -15,10 +15,11 @@ struct presence_words presence_say_now(const struct catalogue *catalogue,
 {
     struct station_presence presence = presence_find(catalogue, station, now);
     instant at = presence_find_change(catalogue, station, PRESENCE_THERE, now);
-    const char *moment = at == 0 ? NULL
-                         : day_of_instant(at) == day_of_instant(now) && presence.is_there
-                             ? text_clock(arena, at)
-                             : text_moment(arena, lang, at, now);
+    const char *moment = NULL;
+    if (at != 0) {
+        bool leaves_today = day_of_instant(at) == day_of_instant(now) && presence.is_there;
+        moment = leaves_today ? text_clock(arena, at) : text_moment(arena, lang, at, now);
+    }
     if (presence.is_there) {
         return (struct presence_words){true,
                                        moment != NULL
@@ -46,10 +47,11 @@ const char *presence_say_return(const struct catalogue *catalogue, const struct 
                                 const struct closure *closure, enum lang lang, struct arena *arena)
 {
     instant at = presence_find_return(catalogue, station, closure);
-    return at != 0 ? text_fmt(arena, lang,
-                              closure->is_shut ? MSG_CLOSURE_OPENS_AGAIN : MSG_CLOSURE_BACK,
-                              text_day(arena, lang, at), text_clock(arena, at))
-                   : NULL;
+    if (at == 0) {
+        return NULL;
+    }
+    return text_fmt(arena, lang, closure->is_shut ? MSG_CLOSURE_OPENS_AGAIN : MSG_CLOSURE_BACK,
+                    text_day(arena, lang, at), text_clock(arena, at));
 }
 
 static const char *say_own(struct text text, enum lang lang, struct arena *arena)
@@ -66,9 +68,11 @@ static bool has_phone_number(const char *text)
     enum { DIGITS_LEAST = 7 };
     int digits = 0;
     for (; *text != '\0' && digits < DIGITS_LEAST; text++) {
-        digits = *text >= '0' && *text <= '9'  ? digits + 1
-                 : strchr("- ", *text) != NULL ? digits
-                                               : 0;
+        if (*text >= '0' && *text <= '9') {
+            digits++;
+        } else if (strchr("- ", *text) == NULL) {
+            digits = 0;
+        }
     }
     return digits == DIGITS_LEAST;
 }

@@ -88,10 +88,11 @@ const char *promise_words_fit(const struct station *station, const char *text, i
 const char *promise_words_say(const struct station *station, const struct urgency *urgency,
                               instant at, enum lang lang, struct arena *arena)
 {
-    return urgency != NULL && urgency->promise != NULL
-               ? fit(station, text_in(urgency->promise->written, lang), at,
-                     urgency->term.unit == TERM_WORKING_DAYS ? urgency->term.n : 0, arena)
-               : "";
+    if (urgency == NULL || urgency->promise == NULL) {
+        return "";
+    }
+    return fit(station, text_in(urgency->promise->written, lang), at,
+               urgency->term.unit == TERM_WORKING_DAYS ? urgency->term.n : 0, arena);
 }
 
 bool promise_words_ask_to_ring(const struct urgency *urgency)

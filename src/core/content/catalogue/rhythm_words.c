@@ -51,8 +51,10 @@ const char *rhythm_say_days(struct arena *arena, enum lang lang, const struct re
 {
     switch (days->kind) {
     case RECUR_WEEKLY:
-        return days->weekday_mask == 0 ? ""
-               : days->weekday_mask == ALL_WEEK
+        if (days->weekday_mask == 0) {
+            return "";
+        }
+        return days->weekday_mask == ALL_WEEK
                    ? text_get(lang, MSG_RHYTHM_DAILY)
                    : text_fmt(arena, lang, MSG_RHYTHM_WEEKLY,
                               say_weekdays(arena, lang, days->weekday_mask));
@@ -103,11 +105,14 @@ struct text rhythm_say_deadline(struct arena *arena, const struct bookable *book
     const char *time = rhythm_say_clock(arena, days * DAY_S + starts_s - before_s),
                *words[LANG_COUNT];
     for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
-        words[lang] =
-            days > 1
-                ? text_fmt(arena, lang, MSG_RHYTHM_CLOSES_EARLIER, text_number(arena, days), time)
-                : text_fmt(arena, lang,
-                           days == 1 ? MSG_RHYTHM_CLOSES_EVE : MSG_RHYTHM_CLOSES_THAT_DAY, time);
+        if (days > 1) {
+            words[lang] =
+                text_fmt(arena, lang, MSG_RHYTHM_CLOSES_EARLIER, text_number(arena, days), time);
+        } else if (days == 1) {
+            words[lang] = text_fmt(arena, lang, MSG_RHYTHM_CLOSES_EVE, time);
+        } else {
+            words[lang] = text_fmt(arena, lang, MSG_RHYTHM_CLOSES_THAT_DAY, time);
+        }
     }
     return (struct text){words[LANG_ZH], words[LANG_EN]};
 }

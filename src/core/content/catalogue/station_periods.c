@@ -67,9 +67,13 @@ const char *station_say_closures(const struct station *station, instant at, int 
     const char *text = NULL;
     for (size_t i = 0; i <= TITLES_MAX && all[i] != NULL; i++) {
         const char *title = closure_say_title(all[i], at, lang, arena);
-        text = i == 0           ? title
-               : i < TITLES_MAX ? text_fmt(arena, lang, MSG_HOURS_JOIN_KINDS, text, title)
-                                : arena_printf(arena, "%s…", text);
+        if (i == 0) {
+            text = title;
+        } else if (i < TITLES_MAX) {
+            text = text_fmt(arena, lang, MSG_HOURS_JOIN_KINDS, text, title);
+        } else {
+            text = arena_printf(arena, "%s…", text);
+        }
     }
     return text;
 }
@@ -143,9 +147,11 @@ struct station_rota station_find_rota(const struct catalogue *catalogue,
 
 struct opening_span duty_find_bounds(const struct duty *duty, struct desk_hours desk)
 {
-    return !duty->follows_hours ? (struct opening_span){duty->starts_s, duty->ends_s}
-           : duty->is_overnight ? (struct opening_span){desk.closes_s, desk.opens_s + DAY_S}
-                                : (struct opening_span){desk.opens_s, desk.closes_s};
+    if (!duty->follows_hours) {
+        return (struct opening_span){duty->starts_s, duty->ends_s};
+    }
+    return duty->is_overnight ? (struct opening_span){desk.closes_s, desk.opens_s + DAY_S}
+                              : (struct opening_span){desk.opens_s, desk.closes_s};
 }
 
 static bool is_of(const struct duty *duty, const char *station)

@@ -282,6 +282,20 @@ static bool has_one_rhythm(const struct catalogue *catalogue, const char *id)
     return has;
 }
 
+/* Returns the moment from which no change of the content affects the session. */
+static instant find_last_moment(const struct question *question, const struct session_plan *plan,
+                                instant at)
+{
+    if (plan->series != NULL) {
+        return plan->ends_at;
+    }
+    /* Once its day is over, only a change can bring a session about. */
+    if (question->of_session.n > 0 || find_change(question, at) != NULL) {
+        return INT64_MAX;
+    }
+    return instant_of_day(question->ref->day + 1, 0);
+}
+
 /* Leaves out the changes of the content from `horizon` on. */
 static bool plan_until(const struct catalogue *catalogue, const struct series *series,
                        const struct session_ref *ref, instant horizon, struct session_plan *out)
@@ -305,11 +319,7 @@ static bool plan_until(const struct catalogue *catalogue, const struct series *s
     struct session_plan *plan = &decision.plan;
     *plan = plan_by(&question, decision.rules, find_change(&question, at));
     for (;;) {
-        /* Once its day is over, only a change can bring a session about. */
-        instant end = plan->series != NULL ? plan->ends_at
-                      : question.of_session.n > 0 || find_change(&question, at) != NULL
-                          ? INT64_MAX
-                          : instant_of_day(ref->day + 1, 0);
+        instant end = find_last_moment(&question, plan, at);
         instant next = next_boundary(question.of_programme, at, end);
         next = next_boundary(question.of_calendar, at, next);
         next = next_boundary(question.of_session, at, next);
@@ -412,9 +422,10 @@ struct text catalogue_session_why(const struct catalogue *catalogue, const char 
     if (!catalogue_find_session(catalogue, session_id, &plan)) {
         plan.notice = find_listed_notice(catalogue, session_id, true);
     }
-    return plan.notice != NULL   ? plan.notice->title
-           : plan.change != NULL ? plan.change->why
-                                 : (struct text){0};
+    if (plan.notice != NULL) {
+        return plan.notice->title;
+    }
+    return plan.change != NULL ? plan.change->why : (struct text){0};
 }
 
 struct text catalogue_session_where(const struct catalogue *catalogue, const struct series *series,

@@ -37,13 +37,22 @@ const struct wording_step *wording_find(const struct request_wording *wording,
                : NULL;
 }
 
+static enum wording_stage stage_of_event(const char *event)
+{
+    switch (op_kind_parse(event)) {
+    case OP_TAKE:
+        return WORDING_TAKEN;
+    case OP_DONE:
+        return WORDING_DONE;
+    case OP_REFUSE:
+        return WORDING_REFUSED;
+    default:
+        return str_equal(event, EVENT_POSTED) ? WORDING_POSTED : WORDING_STAGES;
+    }
+}
+
 const struct wording_step *wording_find_event(const struct request_wording *wording,
                                               const char *event)
 {
-    int kind = op_kind_parse(event);
-    return wording_find(wording, kind == OP_TAKE                  ? WORDING_TAKEN
-                                 : kind == OP_DONE                ? WORDING_DONE
-                                 : kind == OP_REFUSE              ? WORDING_REFUSED
-                                 : str_equal(event, EVENT_POSTED) ? WORDING_POSTED
-                                                                  : WORDING_STAGES);
+    return wording_find(wording, stage_of_event(event));
 }

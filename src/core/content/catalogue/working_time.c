@@ -44,7 +44,10 @@ static instant find_end(const struct catalogue *catalogue, const struct station 
                         day_number day)
 {
     instant end = find_day(catalogue, station, day).until, midnight = instant_of_day(day + 1, 0);
-    return end == 0 ? midnight - DAY_S : end < midnight ? end : midnight - MINUTE_S;
+    if (end == 0) {
+        return midnight - DAY_S;
+    }
+    return end < midnight ? end : midnight - MINUTE_S;
 }
 
 static instant add_days(const struct catalogue *catalogue, const struct station *station,
@@ -120,11 +123,14 @@ unsigned working_time_find_halves(const struct catalogue *catalogue, const struc
         is_exact(station, days.weekday_mask, instant_of_day(day, 0), instant_of_day(day + 1, 0))) {
         struct presence_span work = find_day(catalogue, station, day);
         instant noon = instant_of_day(day, DAY_S / 2);
-        /* A morning shift that ends by 13:00 does not count as an afternoon. */
-        halves = work.until == 0               ? 0
-                 : work.from >= noon           ? HALF_AFTERNOON
-                 : work.until <= noon + HOUR_S ? HALF_MORNING
-                                               : halves;
+        if (work.until == 0) {
+            halves = 0;
+        } else if (work.from >= noon) {
+            halves = HALF_AFTERNOON;
+        } else if (work.until <= noon + HOUR_S) {
+            /* A morning shift that ends by 13:00 does not count as an afternoon. */
+            halves = HALF_MORNING;
+        }
         days.are_working = false;
     }
     halves &= ~find_closed_halves(station, day);

@@ -38,10 +38,13 @@ static const char *label_of(const struct wording *wording, struct slot slot)
 
 static const char *join(const struct wording *wording, const char *list, const char *more)
 {
-    return list[0] == '\0' ? more
-           : more[0] == '\0'
-               ? list
-               : text_join(wording->arena, wording->lang, (const char *[]){list, more}, 2);
+    if (list[0] == '\0') {
+        return more;
+    }
+    if (more[0] == '\0') {
+        return list;
+    }
+    return text_join(wording->arena, wording->lang, (const char *[]){list, more}, 2);
 }
 
 static const char *name_target(const struct wording *wording, uint64_t kinds, const char *id)
@@ -69,9 +72,10 @@ static const char *name_entry(const struct wording *wording, const json_t *entry
         }
     }
     const json_t *number = json_object_get(entry, "number"), *date = json_object_get(entry, "date");
-    return number != NULL ? text_number(wording->arena, json_integer_value(number))
-           : date != NULL ? words_of_day(wording, json_day(date))
-                          : words_of_span(wording, entry);
+    if (number != NULL) {
+        return text_number(wording->arena, json_integer_value(number));
+    }
+    return date != NULL ? words_of_day(wording, json_day(date)) : words_of_span(wording, entry);
 }
 
 const char *describe_icon(const struct wording *wording, const char *icon)
@@ -236,7 +240,9 @@ static const char *say_change(const struct wording *wording, struct slot slot, c
         /* Quote a text in a language in which it has changed. */
         bool is_same = str_equal(json_text(was, in.lang), json_text(now, in.lang));
         bool is_text = slot.rule->type != VALUE_OBJECT;
-        in.lang = is_same && is_text ? (in.lang == LANG_ZH ? LANG_EN : LANG_ZH) : in.lang;
+        if (is_same && is_text) {
+            in.lang = in.lang == LANG_ZH ? LANG_EN : LANG_ZH;
+        }
     }
     bool is_flag = slot.rule->type == VALUE_FLAG;
     const char *from = was != NULL && !is_flag ? say_value(&in, slot, was) : "";
@@ -249,9 +255,11 @@ static const char *say_change(const struct wording *wording, struct slot slot, c
     if (from == NULL || to == NULL || str_equal(from, to)) {
         return SAY(wording, MSG_EDIT_OTHERWISE, label);
     }
-    return from[0] == '\0' ? SAY(wording, MSG_EDIT_SET_NEW, label, to)
-           : to[0] == '\0' ? SAY(wording, MSG_EDIT_TAKEN, label, from)
-                           : SAY(wording, MSG_EDIT_SET, label, from, to);
+    if (from[0] == '\0') {
+        return SAY(wording, MSG_EDIT_SET_NEW, label, to);
+    }
+    return to[0] == '\0' ? SAY(wording, MSG_EDIT_TAKEN, label, from)
+                         : SAY(wording, MSG_EDIT_SET, label, from, to);
 }
 
 const char *describe_week(const struct wording *wording, const json_t *json)
@@ -309,9 +317,13 @@ struct contrasting {
 
 static const char *extend(const struct wording *wording, const char *place, const char *step)
 {
-    return place[0] == '\0' || step[0] == '\0'
-               ? (place[0] == '\0' ? step : place)
-               : arena_printf(wording->arena, "%s · %s", place, step);
+    if (place[0] == '\0') {
+        return step;
+    }
+    if (step[0] == '\0') {
+        return place;
+    }
+    return arena_printf(wording->arena, "%s · %s", place, step);
 }
 
 static void add_contrast(struct contrasting *to, const char *place, const char *was,
@@ -364,10 +376,12 @@ static const char *say_in_full(const struct wording *wording, struct slot slot, 
     const char *name = name_entry(wording, value);
     for (size_t i = 0; i < shape->len; i++) {
         struct slot inner = {shape, shape->rules[i].key, &shape->rules[i]};
-        const char *one = is_tile_key(inner, KEY_TARGET) ? say_opened(wording, value)
-                          : is_tile_key(inner, "ref") || is_tile_key(inner, KEY_HOLDS)
-                              ? ""
-                              : say_in_full(wording, inner, json_object_get(value, inner.key));
+        const char *one = "";
+        if (is_tile_key(inner, KEY_TARGET)) {
+            one = say_opened(wording, value);
+        } else if (!is_tile_key(inner, "ref") && !is_tile_key(inner, KEY_HOLDS)) {
+            one = say_in_full(wording, inner, json_object_get(value, inner.key));
+        }
         if (one[0] != '\0' && !str_equal(one, name)) {
             words = join(wording, words,
                          SAY(wording, MSG_CONTENT_UPDATE_MEMBER, label_of(wording, inner), one));

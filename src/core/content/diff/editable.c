@@ -156,11 +156,18 @@ const char *editable_rival(enum content_kind kind)
 #define WORD(name, word) word,
     static const char *const words[] = {CONTENT_KIND_LIST(WORD) ""};
 #undef WORD
-    return words[kind == CONTENT_SERIES    ? CONTENT_ROOM
-                 : kind == CONTENT_ROOM    ? CONTENT_SERIES
-                 : kind == CONTENT_REQUEST ? CONTENT_JOT
-                 : kind == CONTENT_JOT     ? CONTENT_REQUEST
-                                           : kind];
+    switch (kind) {
+    case CONTENT_SERIES:
+        return words[CONTENT_ROOM];
+    case CONTENT_ROOM:
+        return words[CONTENT_SERIES];
+    case CONTENT_REQUEST:
+        return words[CONTENT_JOT];
+    case CONTENT_JOT:
+        return words[CONTENT_REQUEST];
+    default:
+        return words[kind];
+    }
 }
 
 static void add_key(struct editable_key *out, size_t *n, const char *outer,

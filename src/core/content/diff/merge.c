@@ -152,11 +152,15 @@ static const char *merge_language(struct merge *merge, struct merge_versions of,
         buf_printf(&joined, "%s%s", i > 0 ? "\n" : "",
                    json_string_value(json_array_get(merged, i)));
     }
-    /* These keep a line break at the end. */
-    const char *words = json_equal(merged, lines.current) ? json_text_only(of.current, lang)
-                        : json_equal(merged, lines.mine)
-                            ? json_text_only(of.mine, lang)
-                            : arena_strdup(arena, joined.len > 0 ? joined.data : "");
+    const char *words;
+    /* Either side's own text keeps its line break at the end. */
+    if (json_equal(merged, lines.current)) {
+        words = json_text_only(of.current, lang);
+    } else if (json_equal(merged, lines.mine)) {
+        words = json_text_only(of.mine, lang);
+    } else {
+        words = arena_strdup(arena, joined.len > 0 ? joined.data : "");
+    }
     buf_fini(&joined);
     json_decref(merged);
     free_versions(lines);
@@ -262,10 +266,17 @@ static bool is_one_date(const struct merge *merge, struct merge_versions of)
 
 json_t *merge_values(struct merge *merge, struct merge_versions of)
 {
-    bool is_whole = !is_contested(of) || is_one_date(merge, of);
-    return is_whole                   ? merge_whole(merge, of)
-           : are_all(of, is_text)     ? merge_texts(merge, of)
-           : are_all(of, is_list)     ? merge_lists(merge, of, false)
-           : are_all(of, has_members) ? merge_members(merge, of)
-                                      : merge_whole(merge, of);
+    if (!is_contested(of) || is_one_date(merge, of)) {
+        return merge_whole(merge, of);
+    }
+    if (are_all(of, is_text)) {
+        return merge_texts(merge, of);
+    }
+    if (are_all(of, is_list)) {
+        return merge_lists(merge, of, false);
+    }
+    if (are_all(of, has_members)) {
+        return merge_members(merge, of);
+    }
+    return merge_whole(merge, of);
 }

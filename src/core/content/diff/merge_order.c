@@ -153,9 +153,9 @@ static void find_anchors(const struct lists *lists, struct side *side)
         int entry = side->entry[place];
         if (side->is_moved[entry]) {
             const json_t *value = value_at(side, place);
-            run = run != NULL
-                      ? run
-                      : dump(lists->arena, has_id(value) ? json_object_get(value, "id") : value);
+            if (run == NULL) {
+                run = dump(lists->arena, has_id(value) ? json_object_get(value, "id") : value);
+            }
             side->anchor[entry] = anchor;
             side->run[entry] = run;
         } else {
@@ -218,10 +218,13 @@ static int compare_positions(const void *a, const void *b)
 {
     const struct position *left = a, *right = b;
     int by_run = strcmp(left->run, right->run);
-    return left->anchor != right->anchor ? left->anchor - right->anchor
-           : by_run != 0                 ? by_run
-           : left->place != right->place ? left->place - right->place
-                                         : left->entry - right->entry;
+    if (left->anchor != right->anchor) {
+        return left->anchor - right->anchor;
+    }
+    if (by_run != 0) {
+        return by_run;
+    }
+    return left->place != right->place ? left->place - right->place : left->entry - right->entry;
 }
 
 /* Returns the new place of each entry. `first` decides about an entry that both have moved. */

@@ -14,9 +14,10 @@ enum { MARK_SIZE = 2 * CONTENT_NAME_MAX };
 const char *privacy_class_of(const json_t *field)
 {
     const char *kind = json_word(field, "kind"), *class = json_word(field, "class");
-    return class[0] != '\0'                                      ? class
-           : str_equal(kind, "text") || str_equal(kind, "place") ? "personal"
-                                                                 : "open";
+    if (class[0] != '\0') {
+        return class;
+    }
+    return str_equal(kind, "text") || str_equal(kind, "place") ? "personal" : "open";
 }
 
 bool privacy_is_free(const json_t *field)
@@ -29,9 +30,10 @@ bool privacy_is_free(const json_t *field)
 static json_int_t level_of(const json_t *field)
 {
     const char *class = privacy_class_of(field);
-    return str_equal(class, "open")    ? LEVEL_OPEN
-           : str_equal(class, "staff") ? LEVEL_STAFF
-                                       : LEVEL_PERSONAL;
+    if (str_equal(class, "open")) {
+        return LEVEL_OPEN;
+    }
+    return str_equal(class, "staff") ? LEVEL_STAFF : LEVEL_PERSONAL;
 }
 
 /* A free answer has a second mark with its kind, so that a choice cannot turn into open text. */

@@ -149,6 +149,16 @@ static void add_clock(struct finder *finder, const struct opening_week *after, i
     }
 }
 
+/* Returns the hours of `day` that replace span `i` of `old`, or "" if that is unclear. */
+static const char *say_replacement(const struct opening_day *old, const struct opening_day *day,
+                                   int i, struct arena *arena)
+{
+    if (old->n == day->n) {
+        return say_spans(day, i, 1, arena);
+    }
+    return old->n == 1 ? say_spans(day, 0, day->n, arena) : "";
+}
+
 /* Records each old span of opening hours with the new span that replaces it. Unchanged spans are
  * recorded too: a span that changes on only some days then has two different replacements, and
  * add_detail() keeps neither. */
@@ -160,10 +170,7 @@ static void add_hours(struct finder *finder, const json_t *was, const json_t *no
             const struct opening_day *old = &before.days[row][kind], *day = &after.days[row][kind];
             for (int i = 0; i < old->n; i++) {
                 add_detail(finder, say_spans(old, i, 1, finder->arena),
-                           old->n == day->n ? say_spans(day, i, 1, finder->arena)
-                           : old->n == 1    ? say_spans(day, 0, day->n, finder->arena)
-                                            : "",
-                           true);
+                           say_replacement(old, day, i, finder->arena), true);
                 add_clock(finder, &after, old->spans[i].from_s);
                 add_clock(finder, &after, old->spans[i].until_s);
             }

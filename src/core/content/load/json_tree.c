@@ -28,10 +28,10 @@ static const char *scalar_text(struct arena *arena, const json_t *value, const s
                    ? arena_printf(arena, "%lld.%lld", number / 10, number % 10)
                    : arena_printf(arena, "%lld", number);
     }
-    return json_is_string(value)  ? json_string_value(value)
-           : json_is_true(value)  ? "true"
-           : json_is_false(value) ? "false"
-                                  : "";
+    if (json_is_boolean(value)) {
+        return json_is_true(value) ? "true" : "false";
+    }
+    return json_is_string(value) ? json_string_value(value) : "";
 }
 
 /* What reading has added to an object, and no file says. */
@@ -57,9 +57,10 @@ static const char *join_path(struct arena *arena, const char *path, const char *
 
 const char *json_tree_extend_path(struct arena *arena, const char *path, const char *step)
 {
-    return path == NULL || step == NULL ? path
-           : path[0] == '\0'            ? arena_strdup(arena, step)
-                                        : join_path(arena, path, step);
+    if (path == NULL || step == NULL) {
+        return path;
+    }
+    return path[0] == '\0' ? arena_strdup(arena, step) : join_path(arena, path, step);
 }
 
 static void add_members(struct spots *spots, struct content_problem spot, const json_t *object,
@@ -78,9 +79,12 @@ static void add_members(struct spots *spots, struct content_problem spot, const 
             spot.key = outer[0] == '\0' ? key : join_path(spots->arena, outer, key);
             spot.path = json_tree_extend_path(spots->arena, path, key);
         }
-        const struct rule *rule = shape != NULL ? rule_find(shape, key)
-                                  : str_equal(key, "zh") || str_equal(key, "en") ? &language
-                                                                                 : NULL;
+        const struct rule *rule = NULL;
+        if (shape != NULL) {
+            rule = rule_find(shape, key);
+        } else if (str_equal(key, "zh") || str_equal(key, "en")) {
+            rule = &language;
+        }
         *tail = json_tree_make(spots, spot, member, rule, depth + 1);
         (*tail)->key = key;
         (*tail)->key_at = (*tail)->at;

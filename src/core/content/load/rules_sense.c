@@ -89,9 +89,10 @@ static int64_t length_of(const struct node *urgency)
     const char *unit = node_word(within, "unit");
     int32_t n = 0;
     (void)node_int(within, "n", &n);
-    return (int64_t)n * (str_equal(unit, "minutes")        ? 1
-                         : str_equal(unit, "working-days") ? WORKING_DAY
-                                                           : HOUR_MINUTES);
+    if (str_equal(unit, "minutes")) {
+        return n;
+    }
+    return (int64_t)n * (str_equal(unit, "working-days") ? WORKING_DAY : HOUR_MINUTES);
 }
 
 static bool promises_otherwise(struct sentence sentence, const struct node *urgency)
@@ -165,11 +166,14 @@ static bool offers_otherwise(struct sentence sentence, const struct node *reques
             yaml_get(field, "asked_if") != NULL) {
             continue;
         }
-        bool is_right =
-            listed != 0 ? (named & ~listed) == 0
-            : node_flag(field, "working")
-                ? named == monday_to_friday || named == WORKING_WEEK
-                : named == (weekday_bit("mon") | weekday_bit("sun")) || named == ALL_WEEK;
+        bool is_right;
+        if (listed != 0) {
+            is_right = (named & ~listed) == 0;
+        } else if (node_flag(field, "working")) {
+            is_right = named == monday_to_friday || named == WORKING_WEEK;
+        } else {
+            is_right = named == (weekday_bit("mon") | weekday_bit("sun")) || named == ALL_WEEK;
+        }
         if (!is_right) {
             return true;
         }
@@ -286,8 +290,9 @@ static void check_namesakes(struct checker *checker, const struct object *object
         }
         for (int lang = 0; lang < LANG_COUNT; lang++) {
             const json_t *name = json_object_get(object_json(other), "name");
-            const char *theirs = json_string_value(
-                json_is_object(name) ? json_object_get(name, lang == LANG_ZH ? "zh" : "en") : name);
+            const char *lang_key = lang == LANG_ZH ? "zh" : "en";
+            const char *theirs =
+                json_string_value(json_is_object(name) ? json_object_get(name, lang_key) : name);
             const char *ours = sentence_of(object->node, "name", (enum lang)lang).text;
             if (theirs != NULL && ours[0] != '\0' && str_equal(ours, theirs) &&
                 !check_is_hidden(checker, other, object->station) &&

@@ -4,10 +4,13 @@
 
 enum moment_kind typed_key_find_moment(const struct rule *rule)
 {
-    return rule->type == VALUE_CLOCK                              ? MOMENT_TIME
-           : rule->type == VALUE_DATE                             ? MOMENT_DAY
-           : rule->item != NULL && rule->item->type == VALUE_DATE ? MOMENT_DAYS
-                                                                  : MOMENT_NONE;
+    if (rule->type == VALUE_CLOCK) {
+        return MOMENT_TIME;
+    }
+    if (rule->type == VALUE_DATE) {
+        return MOMENT_DAY;
+    }
+    return rule->item != NULL && rule->item->type == VALUE_DATE ? MOMENT_DAYS : MOMENT_NONE;
 }
 
 json_t *typed_key_read(const struct rule *rule, const char *typed, struct moment_window window,

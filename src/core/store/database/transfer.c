@@ -15,6 +15,14 @@ struct table {
     struct table *next;
 };
 
+static char letter_of_type(const char *type)
+{
+    if (str_equal(type, "INTEGER")) {
+        return 'i';
+    }
+    return str_equal(type, "TEXT") ? 's' : 'b';
+}
+
 static struct table *describe_table(struct db *model, const char *name, struct arena *arena)
 {
     struct table *table = arena_alloc(arena, sizeof *table);
@@ -25,9 +33,7 @@ static struct table *describe_table(struct db *model, const char *name, struct a
     while (query_next(query)) {
         const char *type = query_text(query, 1), *comma = table->columns > 0 ? ", " : "";
         assert(table->columns < DB_VALUES_MAX);
-        table->types[table->columns++] = (str_equal(type, "INTEGER") ? "i"
-                                          : str_equal(type, "TEXT")  ? "s"
-                                                                     : "b")[0];
+        table->types[table->columns++] = letter_of_type(type);
         names = arena_printf(arena, "%s%s%s", names, comma, query_text(query, 0));
         places = arena_printf(arena, "%s%s?%d", places, comma, table->columns);
     }

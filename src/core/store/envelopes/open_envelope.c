@@ -28,7 +28,11 @@ json_t *envelope_open(struct store *store, const struct hub_keys *keys, int64_t 
         size_t len = 0;
         const unsigned char *box = query_blob(query, 0, &len);
         opened = db_is_rehearsing(store->db) ? NULL : envelope_open_box(keys, box, len);
-        found = opened != NULL ? SEALED_OPENED : len == 0 ? SEALED_INCOMPLETE : SEALED_UNREADABLE;
+        if (opened != NULL) {
+            found = SEALED_OPENED;
+        } else {
+            found = len == 0 ? SEALED_INCOMPLETE : SEALED_UNREADABLE;
+        }
         query_end(query);
     }
     if (state != NULL) {

@@ -186,8 +186,11 @@ static int64_t enter(struct application *a, const struct typed_row *row)
     /* An envelope that holds more than texts has a time of its own. */
     bool is_only_texts = typed_is_all_of_envelope(a->body.json);
     bool follows = (record != a->n || !is_only_texts) && has_box(a->store, record);
-    instant end = follows || !is_typed ? 0 : find_end(a->store, row, record, a->judged_at);
-    instant look_at = follows || !is_typed ? 0 : end != 0 ? end : a->judged_at + DAY_S;
+    instant look_at = 0;
+    if (is_typed && !follows) {
+        instant end = find_end(a->store, row, record, a->judged_at);
+        look_at = end != 0 ? end : a->judged_at + DAY_S;
+    }
     db_run(db,
            "INSERT INTO typed_text(op, record, has_text, is_erased, look_at)"
            " VALUES(?1, ?2, ?3, 0, nullif(?4, 0)) ON CONFLICT(op) DO UPDATE"

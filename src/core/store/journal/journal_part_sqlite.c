@@ -124,7 +124,10 @@ static enum status fill(struct store *store, const struct journal_mark *from,
     db_script(part, "COMMIT");
     /* The file is sent without its log. */
     db_script(part, "PRAGMA journal_mode = DELETE");
-    return status != OK ? status : db_failures(store->db) != failures ? ERR_IO : db_status(part);
+    if (status != OK) {
+        return status;
+    }
+    return db_failures(store->db) != failures ? ERR_IO : db_status(part);
 }
 
 enum status journal_part_seal(struct store *store, const struct backup_sealer *sealer,

@@ -106,9 +106,12 @@ static void save(struct store *store, const char *ticket, const struct heard *he
 {
     char known[TERMS_TEXT_SIZE], truth[TERMS_TEXT_SIZE];
     instant since = terms_find_news(&heard->known, &heard->truth) != 0 ? heard->since : 0;
-    instant listed_until = since != 0               ? for_good
-                           : heard->changed_at != 0 ? heard->truth.ends_at
-                                                    : 0;
+    instant listed_until = 0;
+    if (since != 0) {
+        listed_until = for_good;
+    } else if (heard->changed_at != 0) {
+        listed_until = heard->truth.ends_at;
+    }
     terms_write(&heard->known, known);
     terms_write(&heard->truth, truth);
     db_run(store->db,

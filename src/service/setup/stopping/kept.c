@@ -228,9 +228,11 @@ static json_t *make_whole_piece(const struct keeping *keeping, const char *name)
 {
     const json_t *value = json_object_get(keeping->before, name);
     value = value != NULL ? value : json_object_get(keeping->grown, name);
-    return value == NULL ? NULL
-                         : json_pack("{s:s, s:O*}", "of", name, "value",
-                                     json_word(value, "station")[0] != '\0' ? value : NULL);
+    if (value == NULL) {
+        return NULL;
+    }
+    return json_pack("{s:s, s:O*}", "of", name, "value",
+                     json_word(value, "station")[0] != '\0' ? value : NULL);
 }
 
 static json_t *find_pieces(const struct keeping *keeping, const json_t *after)

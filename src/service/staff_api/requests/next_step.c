@@ -48,9 +48,11 @@ static json_t *find_list_step(struct ledger_call *call, const char *ticket, cons
             bool is_listed = roster_people_came_by(view.people, ticket);
             roster_people_fini(&view.people);
             bool may_enter = call->keys != NULL && roster_own_offer(&view, ticket) != 0;
-            return is_listed ? NULL
-                             : make_step(call, MSG_NEXT_STEP_ENTER, MSG_NEXT_STEP_UNLISTED,
-                                         may_enter ? LP(call, "roster/enter/from.%s", ticket) : "");
+            if (is_listed) {
+                return NULL;
+            }
+            return make_step(call, MSG_NEXT_STEP_ENTER, MSG_NEXT_STEP_UNLISTED,
+                             may_enter ? LP(call, "roster/enter/from.%s", ticket) : "");
         }
     }
     return volunteer_is_awaited(call, ticket, kind)

@@ -232,8 +232,10 @@ static const char *say_what(struct answers *answers, const struct request_kind *
         choice = words[0] != '\0' ? topic : (struct text){"", ""};
     }
     if (text_is_empty(choice)) {
-        return words[0] != '\0' ? cut_first_words(arena, words)
-               : kind->visitors == 0
+        if (words[0] != '\0') {
+            return cut_first_words(arena, words);
+        }
+        return kind->visitors == 0
                    ? jot_say_author(answers->reader->store, answers->open, filed_at, lang, arena)
                    : text_in(kind->name, lang);
     }
@@ -262,9 +264,12 @@ static const char *say_place(struct answers *answers, const struct field *field,
         personal = envelope_open(reader->store, reader->place_keys, answers->op, NULL);
     }
     out->is_place_typed = answers_place_is_typed(field, personal);
-    enum place_detail detail = answers->personal == NULL && !is_open ? PLACE_SHOWS_CHOSEN
-                               : is_open || out->is_place_typed      ? PLACE_SHOWS_ALL
-                                                                     : PLACE_SHOWS_BUILDING;
+    enum place_detail detail = PLACE_SHOWS_BUILDING;
+    if (answers->personal == NULL && !is_open) {
+        detail = PLACE_SHOWS_CHOSEN;
+    } else if (is_open || out->is_place_typed) {
+        detail = PLACE_SHOWS_ALL;
+    }
     bool may_see = out->is_place_typed || (answers->personal != NULL && !is_open);
     const char *text =
         answers_say_place(&answers->words, field, answers->open, may_see ? personal : NULL, detail);
@@ -357,11 +362,14 @@ static const char *say_awaited(const struct request_reader *reader, const char *
         "ss", grid, station);
     while (query_next(row)) {
         int64_t n = query_int(row, 1);
-        words = n == 0   ? ""
-                : n == 1 ? text_fmt(reader->arena, reader->lang, MSG_SHIFT_AWAITS_ONE,
-                                    query_text(row, 0))
-                         : text_fmt(reader->arena, reader->lang, MSG_SHIFT_AWAITS_SEVERAL,
-                                    query_text(row, 0), text_number(reader->arena, n));
+        if (n == 0) {
+            words = "";
+        } else if (n == 1) {
+            words = text_fmt(reader->arena, reader->lang, MSG_SHIFT_AWAITS_ONE, query_text(row, 0));
+        } else {
+            words = text_fmt(reader->arena, reader->lang, MSG_SHIFT_AWAITS_SEVERAL,
+                             query_text(row, 0), text_number(reader->arena, n));
+        }
     }
     return words;
 }
@@ -483,10 +491,13 @@ static void read_party(const struct request_reader *reader, struct query *row,
         name = job.name;
         out->back = job_find_why(&job, reader->now);
     }
-    out->party = out->status.has_system
-                     ? arena_strndup(reader->arena, owner, passed_measure_system(owner))
-                 : out->is_discreet ? ""
-                                    : arena_strdup(reader->arena, text_in(name, reader->lang));
+    if (out->status.has_system) {
+        out->party = arena_strndup(reader->arena, owner, passed_measure_system(owner));
+    } else if (out->is_discreet) {
+        out->party = "";
+    } else {
+        out->party = arena_strdup(reader->arena, text_in(name, reader->lang));
+    }
 }
 
 /* Fills in the appointments that were agreed with the resident. Those of a confidential request are

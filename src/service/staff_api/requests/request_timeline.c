@@ -134,9 +134,11 @@ static void read_job(const struct reading *reading, int64_t op, struct request_s
             access_add_shown(reader->shown, reading->ticket);
         }
         bool is_told = name[0] != '\0' && (reading->may_open || !reading->is_confidential);
-        step->to = is_told           ? arena_strdup(reader->arena, name)
-                   : desk[0] != '\0' ? desk
-                                     : text_get(reader->lang, MSG_PASSED_SOMEBODY);
+        if (is_told) {
+            step->to = arena_strdup(reader->arena, name);
+        } else {
+            step->to = desk[0] != '\0' ? desk : text_get(reader->lang, MSG_PASSED_SOMEBODY);
+        }
         step->is_to_typed = desk[0] != '\0';
         step->until = query_int(row, UNTIL);
     }
