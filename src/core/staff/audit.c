@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "lib/db/columns.h"
 
 /* ---- use ---- */
 
@@ -128,6 +129,18 @@ static size_t find_field(const json_t *body, const char *const *names)
     return i;
 }
 
+#define AUDIT_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(AUDIT_COLUMN_OP, "a.op")                                                                 \
+    NEXT(AUDIT_COLUMN_AT, "a.at")                                                                  \
+    NEXT(AUDIT_COLUMN_MEMBER, "a.member")                                                          \
+    NEXT(AUDIT_COLUMN_STATION, "a.station")                                                        \
+    NEXT(AUDIT_COLUMN_KIND, "o.kind")                                                              \
+    NEXT(AUDIT_COLUMN_BODY, "o.body")                                                              \
+    NEXT(AUDIT_COLUMN_IS_REQUEST, "EXISTS (SELECT 1 FROM request r WHERE r.ticket = o.ticket)")    \
+    NEXT(AUDIT_COLUMN_IS_REFUSED, "o.code = 'refused'")
+enum { COLUMNS_NUMBERED(AUDIT_COLUMNS) };
+#define SELECT_AUDIT_COLUMNS "SELECT " COLUMNS_SQL(AUDIT_COLUMNS)
+
 static void read_entry(struct query *query, struct arena *arena, struct audit_entry *out)
 {
     static const char *const subjects[] = {[AUDIT_TICKET] = "ticket", [AUDIT_RESIDENT] = "person",
@@ -135,8 +148,8 @@ static void read_entry(struct query *query, struct arena *arena, struct audit_en
                                            [AUDIT_KIOSK] = "kiosk",   [AUDIT_WARNING] = "says",
                                            [AUDIT_OFFER] = "op",      NULL};
     static const char *const notes[] = {"note", "role", "name", NULL};
-    json_t *body = json_loads(query_text(query, 5), 0, NULL);
-    const char *kind = query_text(query, 4), *shown = row_text(body, "shown");
+    json_t *body = json_loads(query_text(query, AUDIT_COLUMN_BODY), 0, NULL);
+    const char *kind = query_text(query, AUDIT_COLUMN_KIND), *shown = row_text(body, "shown");
     if (str_equal(kind, op_kind_word(OP_MEMBER)) && row_text(body, "how")[0] != '\0') {
         kind = row_text(body, "how");
     }
@@ -144,17 +157,18 @@ static void read_entry(struct query *query, struct arena *arena, struct audit_en
     bool is_strike = str_equal(kind, op_kind_word(OP_STRIKE));
     size_t about = is_strike ? AUDIT_TICKET : find_field(body, subjects);
     *out = (struct audit_entry){
-        .op = query_int(query, 0),
-        .at = query_int(query, 1),
-        .member = arena_strdup(arena, query_text(query, 2)),
-        .is_of_all = query_text(query, 3)[0] == '\0',
+        .op = query_int(query, AUDIT_COLUMN_OP),
+        .at = query_int(query, AUDIT_COLUMN_AT),
+        .member = arena_strdup(arena, query_text(query, AUDIT_COLUMN_MEMBER)),
+        .is_of_all = query_text(query, AUDIT_COLUMN_STATION)[0] == '\0',
         .kind = arena_strdup(arena, kind),
         .about = (enum audit_about)about,
         .subject = arena_strdup(arena, row_text(body, is_strike ? "ref" : subjects[about])),
         .note = arena_strdup(arena, row_text(body, notes[find_field(body, notes)])),
-        .denied = arena_strdup(arena, query_int(query, 7) == 0 ? row_text(body, "denied") : ""),
-        .is_refused = query_int(query, 7) != 0,
-        .is_request = query_int(query, 6) != 0};
+        .denied = arena_strdup(
+            arena, query_int(query, AUDIT_COLUMN_IS_REFUSED) == 0 ? row_text(body, "denied") : ""),
+        .is_refused = query_int(query, AUDIT_COLUMN_IS_REFUSED) != 0,
+        .is_request = query_int(query, AUDIT_COLUMN_IS_REQUEST) != 0};
     for (shown += strspn(shown, " "); *shown != '\0'; shown += strspn(shown, " ")) {
         shown += strcspn(shown, " ");
         out->shown++;
@@ -173,12 +187,10 @@ static bool is_about(const struct audit_filter *filter, const char *body)
 
 /* Each half is read backwards along the index, and the two are merged without sorting. */
 #define AUDIT_ROWS                                                                                 \
-    "SELECT a.op, a.at, a.member, a.station, o.kind, o.body,"                                      \
-    " EXISTS (SELECT 1 FROM request r WHERE r.ticket = o.ticket), o.code = 'refused'"              \
-    " FROM audit a JOIN op o ON o.n = a.op WHERE a.at >= ?2 AND a.at <= ?3"                        \
-    " AND (a.at < ?3 OR a.op < ?4) AND (?5 = '' OR a.member = ?5)"                                 \
-    " AND (?6 = '' OR instr(o.body, ?6) > 0)"                                                      \
-    " AND (?8 = 0 OR o.code = 'refused' OR instr(o.body, '\"denied\":') > 0)"
+    SELECT_AUDIT_COLUMNS " FROM audit a JOIN op o ON o.n = a.op WHERE a.at >= ?2 AND a.at <= ?3"   \
+                         " AND (a.at < ?3 OR a.op < ?4) AND (?5 = '' OR a.member = ?5)"            \
+                         " AND (?6 = '' OR instr(o.body, ?6) > 0)"                                 \
+                         " AND (?8 = 0 OR o.code = 'refused' OR instr(o.body, '\"denied\":') > 0)"
 
 size_t audit_list(struct store *store, const struct audit_filter *filter, struct arena *arena,
                   struct audit_entry *out, size_t max)
@@ -193,7 +205,7 @@ size_t audit_list(struct store *store, const struct audit_filter *filter, struct
                 filter->member, has_tickets ? "" : filter->subject,
                 has_tickets ? INT32_MAX : (int64_t)max, (int64_t)filter->is_refused_only);
     while (n < max && query_next(query)) {
-        if (is_about(filter, query_text(query, 5))) {
+        if (is_about(filter, query_text(query, AUDIT_COLUMN_BODY))) {
             read_entry(query, arena, &out[n++]);
         }
     }

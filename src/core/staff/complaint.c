@@ -9,6 +9,7 @@
 #include "core/i18n/msg/privacy.h"
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"
+#include "lib/db/columns.h"
 
 #define ANSWER_COMPLAINT "complaint"
 #define ANSWER_MANAGER "head"
@@ -83,27 +84,37 @@ struct complaint {
     instant filed_at;
 };
 
+#define FILING_COLUMNS(FIRST, NEXT)                                                                \
+    FIRST(FILING_COLUMN_KIND, REQUEST_FIRST_KIND)                                                  \
+    NEXT(FILING_COLUMN_BODY, "o.body")                                                             \
+    NEXT(FILING_COLUMN_CORRECTED_BODY, "r.corrected_body")                                         \
+    NEXT(FILING_COLUMN_STATION, "k.station")                                                       \
+    NEXT(FILING_COLUMN_FILED_AT, "r.filed_at")
+enum { COLUMNS_NUMBERED(FILING_COLUMNS) };
+#define SELECT_FILING_COLUMNS "SELECT " COLUMNS_SQL(FILING_COLUMNS)
+
 /* Returns whether the request complains about staff or the manager, with its station and filing
  * time. Both the original and the corrected answers are read and the more restricted result is
  * kept, so that editing a complaint cannot reveal it to the person it is about. */
 static struct complaint read_complaint(struct store *store, const char *ticket)
 {
     struct complaint found = {.subject = ABOUT_NO_STAFF};
-    struct query *row = db_query(store->db,
-                                 "SELECT " REQUEST_FIRST_KIND ", o.body, r.corrected_body,"
-                                 " k.station, r.filed_at FROM request r JOIN op o ON o.n = r.op"
-                                 " LEFT JOIN kiosk k ON k.id = r.kiosk WHERE r.ticket = ?1",
-                                 "s", ticket);
+    struct query *row =
+        db_query(store->db,
+                 SELECT_FILING_COLUMNS " FROM request r JOIN op o ON o.n = r.op"
+                                       " LEFT JOIN kiosk k ON k.id = r.kiosk WHERE r.ticket = ?1",
+                 "s", ticket);
     if (!query_next(row)) {
         return found;
     }
     struct arena arena = {0};
-    const struct request_kind *form = retired_find_request(store, query_text(row, 0), &arena);
-    enum subject filed = read_subject(form, query_text(row, 1)),
-                 corrected = read_subject(form, query_text(row, 2));
+    const struct request_kind *form =
+        retired_find_request(store, query_text(row, FILING_COLUMN_KIND), &arena);
+    enum subject filed = read_subject(form, query_text(row, FILING_COLUMN_BODY)),
+                 corrected = read_subject(form, query_text(row, FILING_COLUMN_CORRECTED_BODY));
     found.subject = filed > corrected ? filed : corrected;
-    (void)str_copy(found.station, sizeof found.station, query_text(row, 3));
-    found.filed_at = query_int(row, 4);
+    (void)str_copy(found.station, sizeof found.station, query_text(row, FILING_COLUMN_STATION));
+    found.filed_at = query_int(row, FILING_COLUMN_FILED_AT);
     query_end(row);
     arena_fini(&arena);
     return found;

@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/store/database/colleagues.h"
 #include "core/store/internal.h"
+#include "lib/db/columns.h"
 
 #define TABLE "former_post"
 #define DUE_SEND "former_posts"
@@ -72,6 +73,14 @@ void former_post_update_catalogue(struct store *store, bool had_left)
 
 /* ---- replication ---- */
 
+#define POST_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(POST_COLUMN_MEMBER, "member")                                                            \
+    NEXT(POST_COLUMN_STATION, "station")                                                           \
+    NEXT(POST_COLUMN_NAME, "name")                                                                 \
+    NEXT(POST_COLUMN_ROLE, "role")                                                                 \
+    NEXT(POST_COLUMN_GRIDS, "grids")
+enum { COLUMNS_NUMBERED(POST_COLUMNS) };
+
 static void put_row(struct store *store, const char *key)
 {
     char scope[sizeof "station:" + KIOSK_ID_SIZE] = "*";
@@ -79,20 +88,19 @@ static void put_row(struct store *store, const char *key)
     int64_t op = 0;
     (void)str_to_int(key, 1, INT64_MAX, &op);
     struct query *query = db_query(
-        store->db, "SELECT member, station, name, role, grids FROM former_post WHERE op = ?1", "i",
-        op);
+        store->db, "SELECT " COLUMNS_SQL(POST_COLUMNS) " FROM former_post WHERE op = ?1", "i", op);
     if (!query_next(query)) {
         return;
     }
     buf_puts(&body, "{\"member\":");
-    buf_put_json(&body, query_text(query, 0));
-    put_text(&body, "station", query_text(query, 1));
-    put_text(&body, "name", query_text(query, 2));
-    put_text(&body, "role", query_text(query, 3));
-    put_text(&body, "grids", query_text(query, 4));
+    buf_put_json(&body, query_text(query, POST_COLUMN_MEMBER));
+    put_text(&body, "station", query_text(query, POST_COLUMN_STATION));
+    put_text(&body, "name", query_text(query, POST_COLUMN_NAME));
+    put_text(&body, "role", query_text(query, POST_COLUMN_ROLE));
+    put_text(&body, "grids", query_text(query, POST_COLUMN_GRIDS));
     buf_putc(&body, '}');
-    if (query_text(query, 1)[0] != '\0') {
-        (void)snprintf(scope, sizeof scope, "station:%s", query_text(query, 1));
+    if (query_text(query, POST_COLUMN_STATION)[0] != '\0') {
+        (void)snprintf(scope, sizeof scope, "station:%s", query_text(query, POST_COLUMN_STATION));
     }
     query_end(query);
     feed_put(store, TABLE, key, scope, body.data);

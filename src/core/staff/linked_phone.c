@@ -6,22 +6,33 @@
 #include "core/staff/administration.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
+#include "lib/db/columns.h"
+
+#define LINKED_COLUMNS(FIRST, NEXT)                                                                \
+    FIRST(LINKED_COLUMN_ID, "p.id")                                                                \
+    NEXT(LINKED_COLUMN_MEMBER, "p.member")                                                         \
+    NEXT(LINKED_COLUMN_BOX, "p.box")                                                               \
+    NEXT(LINKED_COLUMN_KIND, "p.kind")                                                             \
+    NEXT(LINKED_COLUMN_LINKED_AT, "p.linked_at")                                                   \
+    NEXT(LINKED_COLUMN_USED_AT, "p.used_at")                                                       \
+    NEXT(LINKED_COLUMN_WRONG_PINS, "p.wrong_pins")
+enum { COLUMNS_NUMBERED(LINKED_COLUMNS) };
+#define SELECT_LINKED_COLUMNS "SELECT " COLUMNS_SQL(LINKED_COLUMNS)
 
 #define LINKED_PHONES                                                                              \
-    "SELECT p.id, p.member, p.box, p.kind, p.linked_at, p.used_at, p.wrong_pins"                   \
-    " FROM linked_phone p JOIN member m ON m.id = p.member"                                        \
-    " WHERE m.is_active = 1 AND m.sign_key = p.sign_key"
+    SELECT_LINKED_COLUMNS " FROM linked_phone p JOIN member m ON m.id = p.member"                  \
+                          " WHERE m.is_active = 1 AND m.sign_key = p.sign_key"
 
 static void read_row(struct query *query, struct linked_phone *out)
 {
     size_t len = 0;
-    const void *box = query_blob(query, 2, &len);
-    *out = (struct linked_phone){.linked_at = query_int(query, 4),
-                                 .used_at = query_int(query, 5),
-                                 .wrong_pins = (int)query_int(query, 6)};
-    str_copy(out->id, sizeof out->id, query_text(query, 0));
-    str_copy(out->member, sizeof out->member, query_text(query, 1));
-    str_copy(out->kind, sizeof out->kind, query_text(query, 3));
+    const void *box = query_blob(query, LINKED_COLUMN_BOX, &len);
+    *out = (struct linked_phone){.linked_at = query_int(query, LINKED_COLUMN_LINKED_AT),
+                                 .used_at = query_int(query, LINKED_COLUMN_USED_AT),
+                                 .wrong_pins = (int)query_int(query, LINKED_COLUMN_WRONG_PINS)};
+    str_copy(out->id, sizeof out->id, query_text(query, LINKED_COLUMN_ID));
+    str_copy(out->member, sizeof out->member, query_text(query, LINKED_COLUMN_MEMBER));
+    str_copy(out->kind, sizeof out->kind, query_text(query, LINKED_COLUMN_KIND));
     if (len == sizeof out->box) {
         memcpy(out->box, box, len);
     }

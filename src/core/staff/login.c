@@ -6,9 +6,21 @@
 #include "base/str.h"
 #include "core/staff/audit.h"
 #include "core/store/internal.h"
+#include "lib/db/columns.h"
 #include "lib/sqlite/db.h"
 
-#define LOGIN_COLUMNS "SELECT id, member, box, lang, boot, seen_ms, seen_at, lasted_ms FROM login"
+#define LOGIN_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(LOGIN_COLUMN_ID, "id")                                                                   \
+    NEXT(LOGIN_COLUMN_MEMBER, "member")                                                            \
+    NEXT(LOGIN_COLUMN_BOX, "box")                                                                  \
+    NEXT(LOGIN_COLUMN_LANG, "lang")                                                                \
+    NEXT(LOGIN_COLUMN_BOOT, "boot")                                                                \
+    NEXT(LOGIN_COLUMN_SEEN_MS, "seen_ms")                                                          \
+    NEXT(LOGIN_COLUMN_SEEN_AT, "seen_at")                                                          \
+    NEXT(LOGIN_COLUMN_LASTED_MS, "lasted_ms")
+enum { COLUMNS_NUMBERED(LOGIN_COLUMNS) };
+
+#define LOGIN_ROWS "SELECT " COLUMNS_SQL(LOGIN_COLUMNS) " FROM login"
 
 /* seen_at is computed from two clocks, so rounding moves it by a second. */
 enum { ROUNDING_S = 2 };
@@ -16,14 +28,14 @@ enum { ROUNDING_S = 2 };
 static void read_row(struct query *query, struct login_row *out)
 {
     size_t len = 0;
-    const void *box = query_blob(query, 2, &len);
-    *out = (struct login_row){.lang = query_int(query, 3),
-                              .boot = query_int(query, 4),
-                              .seen_ms = query_int(query, 5),
-                              .seen_at = query_int(query, 6),
-                              .lasted_ms = query_int(query, 7)};
-    str_copy(out->id, sizeof out->id, query_text(query, 0));
-    str_copy(out->member, sizeof out->member, query_text(query, 1));
+    const void *box = query_blob(query, LOGIN_COLUMN_BOX, &len);
+    *out = (struct login_row){.lang = query_int(query, LOGIN_COLUMN_LANG),
+                              .boot = query_int(query, LOGIN_COLUMN_BOOT),
+                              .seen_ms = query_int(query, LOGIN_COLUMN_SEEN_MS),
+                              .seen_at = query_int(query, LOGIN_COLUMN_SEEN_AT),
+                              .lasted_ms = query_int(query, LOGIN_COLUMN_LASTED_MS)};
+    str_copy(out->id, sizeof out->id, query_text(query, LOGIN_COLUMN_ID));
+    str_copy(out->member, sizeof out->member, query_text(query, LOGIN_COLUMN_MEMBER));
     if (len == sizeof out->box) {
         memcpy(out->box, box, len);
     }
@@ -32,7 +44,7 @@ static void read_row(struct query *query, struct login_row *out)
 size_t login_list(struct store *store, struct login_row *out, size_t max)
 {
     size_t n = 0;
-    struct query *query = db_query(store->db, LOGIN_COLUMNS, "");
+    struct query *query = db_query(store->db, LOGIN_ROWS, "");
     while (n < max && query_next(query)) {
         read_row(query, &out[n++]);
     }

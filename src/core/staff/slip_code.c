@@ -10,34 +10,46 @@
 #include "core/domain/rules_version.h"
 #include "core/store/internal.h"
 #include "core/store/records/query.h"
+#include "lib/db/columns.h"
 
 /* A ticket slip that staff reprint is dated STAFF_COPY_AFTER_S after the resident's original, and
  * that date tells the two apart. The gap is a whole minute, because release 0.8 may date an
  * original issued to a phone a few seconds after the ticket was created. */
 enum { STAFF_COPY_AFTER_S = MINUTE_S, COPIES = COPY_PLAIN + 1 };
 
+#define SLIP_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(SLIP_COLUMN_NUMBER, "l.number")                                                          \
+    NEXT(SLIP_COLUMN_KIND, "l.kind")                                                               \
+    NEXT(SLIP_COLUMN_VOIDED_AT, "l.voided_at")                                                     \
+    NEXT(SLIP_COLUMN_WALL, "o.wall")                                                               \
+    NEXT(SLIP_COLUMN_KIOSK, "o.kiosk")                                                             \
+    NEXT(SLIP_COLUMN_VERDICT, "o.data")                                                            \
+    NEXT(SLIP_COLUMN_CODE_MARK, "instr(o.body, '\"" SLIP_CODE_MARK "\":1')")
+enum { COLUMNS_NUMBERED(SLIP_COLUMNS) };
+#define SELECT_SLIP_COLUMNS "SELECT " COLUMNS_SQL(SLIP_COLUMNS)
+
 bool slip_issue_find(struct store *store, const char *ticket, struct slip_issue *out)
 {
     struct query *row =
         db_query(store->db,
-                 "SELECT l.number, l.kind, l.voided_at, o.wall, o.kiosk, o.data,"
-                 " instr(o.body, '\"" SLIP_CODE_MARK
-                 "\":1') FROM ticket t JOIN ticket l ON l.number = t.lead"
+                 SELECT_SLIP_COLUMNS
+                 " FROM ticket t JOIN ticket l ON l.number = t.lead"
                  " JOIN op o ON o.n = l.op WHERE t.number = ?1 ORDER BY t.op, l.op LIMIT 1",
                  "s", ticket);
     if (!query_next(row)) {
         return false;
     }
     struct verdict verdict;
-    bool is_new =
-        query_int(row, 6) != 0 || (str_equal(query_text(row, 4), "hub") &&
-                                   verdict_from_json(query_text(row, 5), &verdict) == OK &&
-                                   verdict.rules >= RULES_SECRET_CODES);
-    *out = (struct slip_issue){.is_request = str_equal(query_text(row, 1), "request"),
-                               .has_old_code = !is_new,
-                               .made_at = ticket_clamp_time(query_int(row, 3)),
-                               .voided_at = query_int(row, 2)};
-    (void)str_copy(out->number, sizeof out->number, query_text(row, 0));
+    bool is_new = query_int(row, SLIP_COLUMN_CODE_MARK) != 0 ||
+                  (str_equal(query_text(row, SLIP_COLUMN_KIOSK), "hub") &&
+                   verdict_from_json(query_text(row, SLIP_COLUMN_VERDICT), &verdict) == OK &&
+                   verdict.rules >= RULES_SECRET_CODES);
+    *out =
+        (struct slip_issue){.is_request = str_equal(query_text(row, SLIP_COLUMN_KIND), "request"),
+                            .has_old_code = !is_new,
+                            .made_at = ticket_clamp_time(query_int(row, SLIP_COLUMN_WALL)),
+                            .voided_at = query_int(row, SLIP_COLUMN_VOIDED_AT)};
+    (void)str_copy(out->number, sizeof out->number, query_text(row, SLIP_COLUMN_NUMBER));
     query_end(row);
     return true;
 }

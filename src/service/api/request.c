@@ -13,6 +13,7 @@
 #include "features/jobs/job_sql.h"
 #include "features/requests/agreed.h"
 #include "features/requests/answers.h"
+#include "lib/db/columns.h"
 #include "lib/db/db.h"
 #include "service/api/values.h"
 #include "service/staff_api/requests/request_timeline.h"
@@ -134,25 +135,33 @@ json_t *api_personal_history_json(const struct api_call *call, const char *ticke
                             CONSENT_AGREED);
 }
 
+#define FILED_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(FILED_COLUMN_KIND, "r.kind")                                                             \
+    NEXT(FILED_COLUMN_GRID, "r.grid")                                                              \
+    NEXT(FILED_COLUMN_URGENCY, "r.urgency")                                                        \
+    NEXT(FILED_COLUMN_BODY, REQUEST_BODY)                                                          \
+    NEXT(FILED_COLUMN_MERGED_INTO, "CASE r.state WHEN 'withdrawn' THEN '' ELSE r.merged_into END") \
+    NEXT(FILED_COLUMN_FIRST_KIND, "r.first_kind")
+enum { COLUMNS_NUMBERED(FILED_COLUMNS) };
+#define SELECT_FILED_COLUMNS "SELECT " COLUMNS_SQL(FILED_COLUMNS)
+
 static void add_filed(const struct api_call *call, const char *ticket, json_t *request)
 {
-    struct query *row = db_query(
-        store_db(call->store),
-        "SELECT r.kind, r.grid, r.urgency, " REQUEST_BODY ","
-        " CASE r.state WHEN 'withdrawn' THEN '' ELSE r.merged_into END, r.first_kind FROM request r"
-        " JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
-        "s", ticket);
+    struct query *row =
+        db_query(store_db(call->store),
+                 SELECT_FILED_COLUMNS " FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
+                 "s", ticket);
     if (query_next(row)) {
-        api_set_string(request, "kind", query_text(row, 0));
-        api_set_string(request, "grid", query_text(row, 1));
-        api_set_string(request, "urgency", query_text(row, 2));
-        api_set_string(request, "first_kind", query_text(row, 5));
-        if (query_text(row, 4)[0] != '\0') {
+        api_set_string(request, "kind", query_text(row, FILED_COLUMN_KIND));
+        api_set_string(request, "grid", query_text(row, FILED_COLUMN_GRID));
+        api_set_string(request, "urgency", query_text(row, FILED_COLUMN_URGENCY));
+        api_set_string(request, "first_kind", query_text(row, FILED_COLUMN_FIRST_KIND));
+        if (query_text(row, FILED_COLUMN_MERGED_INTO)[0] != '\0') {
             char number[NUMBER_SHOWN_SIZE];
-            number_show(query_text(row, 4), number);
+            number_show(query_text(row, FILED_COLUMN_MERGED_INTO), number);
             api_set_string(request, "merged_into", number);
         }
-        json_t *body = json_loads(query_text(row, 3), 0, NULL);
+        json_t *body = json_loads(query_text(row, FILED_COLUMN_BODY), 0, NULL);
         query_end(row);
         json_object_set_new(request, "answers", api_answers_json(call->store, ticket, body));
         json_decref(body);

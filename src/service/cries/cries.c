@@ -15,6 +15,7 @@
 #include "features/escalation/ladder.h"
 #include "features/escalation/reach.h"
 #include "features/escalation/watch.h"
+#include "lib/db/columns.h"
 #include "service/intent/outside.h"
 #include "service/search/crisis_form.h"
 
@@ -96,24 +97,33 @@ static void mark_again(struct store *store, const struct due_row *due, instant n
 
 /* ---- checking one text for signs of danger ---- */
 
+#define CRY_COLUMNS(FIRST, NEXT)                                                                   \
+    FIRST(CRY_COLUMN_ID, "lower(hex(o.id))")                                                       \
+    NEXT(CRY_COLUMN_TICKET, "coalesce(r.ticket, o.ticket)")                                        \
+    NEXT(CRY_COLUMN_KIOSK, "o.kiosk")                                                              \
+    NEXT(CRY_COLUMN_JUDGED_AT, "o.judged_at")                                                      \
+    NEXT(CRY_COLUMN_STATION, "coalesce(k.station, o.body ->> 'station', '')")
+enum { COLUMNS_NUMBERED(CRY_COLUMNS) };
+#define SELECT_CRY_COLUMNS "SELECT " COLUMNS_SQL(CRY_COLUMNS)
+
 /* Fills in the alarm's id, ticket, kiosk, station and time from the logged operation `op`, and
  * returns false if that fails. The joins are outer joins because a building warden's report names
  * no ticket, and a booking from a phone has no kiosk. */
 static bool describe(struct store *store, int64_t op, struct alarm *out)
 {
-    struct query *row =
-        db_query(store->db,
-                 "SELECT lower(hex(o.id)), coalesce(r.ticket, o.ticket), o.kiosk, o.judged_at,"
-                 " coalesce(k.station, o.body ->> 'station', '') FROM op o"
-                 " LEFT JOIN request f ON f.op = o.n"
-                 " LEFT JOIN request r ON r.ticket = coalesce(f.ticket, o.ticket)"
-                 " LEFT JOIN kiosk k ON k.id = coalesce(r.kiosk, o.kiosk) WHERE o.n = ?1",
-                 "i", op);
-    bool is_found = query_next(row) && str_copy(out->id, sizeof out->id, query_text(row, 0)) &&
-                    str_copy(out->ticket, sizeof out->ticket, query_text(row, 1)) &&
-                    str_copy(out->kiosk, sizeof out->kiosk, query_text(row, 2)) &&
-                    str_copy(out->station, sizeof out->station, query_text(row, 4));
-    out->raised_at = is_found ? query_int(row, 3) : 0;
+    struct query *row = db_query(
+        store->db,
+        SELECT_CRY_COLUMNS " FROM op o"
+                           " LEFT JOIN request f ON f.op = o.n"
+                           " LEFT JOIN request r ON r.ticket = coalesce(f.ticket, o.ticket)"
+                           " LEFT JOIN kiosk k ON k.id = coalesce(r.kiosk, o.kiosk) WHERE o.n = ?1",
+        "i", op);
+    bool is_found =
+        query_next(row) && str_copy(out->id, sizeof out->id, query_text(row, CRY_COLUMN_ID)) &&
+        str_copy(out->ticket, sizeof out->ticket, query_text(row, CRY_COLUMN_TICKET)) &&
+        str_copy(out->kiosk, sizeof out->kiosk, query_text(row, CRY_COLUMN_KIOSK)) &&
+        str_copy(out->station, sizeof out->station, query_text(row, CRY_COLUMN_STATION));
+    out->raised_at = is_found ? query_int(row, CRY_COLUMN_JUDGED_AT) : 0;
     query_end(row);
     return is_found;
 }

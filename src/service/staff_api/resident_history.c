@@ -108,18 +108,32 @@ static void add_by_phone(struct gathering *gathering, struct history_entry entry
 
 /* ---- the records ---- */
 
-/* Of a row that begins with the time, the op, the ticket, the subject and the state. */
+/* Every query of the history begins with these columns, and then has some of its own. */
+enum {
+    ENTRY_COLUMN_AT,
+    ENTRY_COLUMN_OP,
+    ENTRY_COLUMN_TICKET,
+    ENTRY_COLUMN_SUBJECT,
+    ENTRY_COLUMN_STATE,
+    ENTRY_COLUMN_COUNT
+};
+enum { REQUEST_COLUMN_IS_WISH = ENTRY_COLUMN_COUNT };
+enum { BOOKING_COLUMN_SEATS = ENTRY_COLUMN_COUNT, BOOKING_COLUMN_ENDS_AT };
+enum { LOAN_COLUMN_DUE_AT = ENTRY_COLUMN_COUNT, LOAN_COLUMN_STATION };
+enum { VISIT_COLUMN_MEMBER = ENTRY_COLUMN_COUNT, VISIT_COLUMN_DAY };
+
 static struct history_entry read_entry(const struct gathering *gathering, enum history_kind kind,
                                        struct query *query)
 {
     struct arena *arena = gathering->call->arena;
-    return (struct history_entry){.kind = kind,
-                                  .at = query_int(query, 0),
-                                  .op = query_int(query, 1),
-                                  .ticket = arena_strdup(arena, query_text(query, 2)),
-                                  .subject = arena_strdup(arena, query_text(query, 3)),
-                                  .state = arena_strdup(arena, query_text(query, 4)),
-                                  .member = ""};
+    return (struct history_entry){
+        .kind = kind,
+        .at = query_int(query, ENTRY_COLUMN_AT),
+        .op = query_int(query, ENTRY_COLUMN_OP),
+        .ticket = arena_strdup(arena, query_text(query, ENTRY_COLUMN_TICKET)),
+        .subject = arena_strdup(arena, query_text(query, ENTRY_COLUMN_SUBJECT)),
+        .state = arena_strdup(arena, query_text(query, ENTRY_COLUMN_STATE)),
+        .member = ""};
 }
 
 static bool may_list(const struct gathering *gathering, const char *ticket, enum right right)
@@ -153,7 +167,7 @@ static void gather_requests(struct gathering *gathering)
             has_op(gathering, entry.op)) {
             continue;
         }
-        if (query_int(query, 5) != 0) {
+        if (query_int(query, REQUEST_COLUMN_IS_WISH) != 0) {
             buf_append(&gathering->entries, &entry, sizeof entry);
         } else {
             add_by_phone(gathering, entry);
@@ -172,9 +186,9 @@ static void gather_bookings(struct gathering *gathering)
                  "b", gathering->contact, sizeof gathering->contact);
     while (query_next(query)) {
         struct history_entry entry = read_entry(gathering, HISTORY_BOOKING, query);
-        entry.seats = (int32_t)query_int(query, 5);
-        entry.state = booking_status_word(
-            booking_status_at(entry.state, false, query_int(query, 6), gathering->call->now));
+        entry.seats = (int32_t)query_int(query, BOOKING_COLUMN_SEATS);
+        entry.state = booking_status_word(booking_status_at(
+            entry.state, false, query_int(query, BOOKING_COLUMN_ENDS_AT), gathering->call->now));
         if (may_list(gathering, entry.ticket, RIGHT_LIST)) {
             add_by_phone(gathering, entry);
         }
@@ -190,8 +204,8 @@ static void gather_loans(struct gathering *gathering)
         "b", gathering->contact, sizeof gathering->contact);
     while (query_next(query)) {
         struct history_entry entry = read_entry(gathering, HISTORY_LOAN, query);
-        entry.due_at = query_int(query, 5);
-        if (care_works_at(gathering->call->member, query_text(query, 6))) {
+        entry.due_at = query_int(query, LOAN_COLUMN_DUE_AT);
+        if (care_works_at(gathering->call->member, query_text(query, LOAN_COLUMN_STATION))) {
             add_by_phone(gathering, entry);
         }
     }
@@ -207,8 +221,9 @@ static void gather_visits(struct gathering *gathering)
                                    "s", gathering->person);
     while (query_next(query)) {
         struct history_entry entry = read_entry(gathering, HISTORY_VISIT, query);
-        entry.member = arena_strdup(gathering->call->arena, query_text(query, 5));
-        entry.at = instant_of_day((day_number)query_int(query, 6), second_of_instant(entry.at));
+        entry.member = arena_strdup(gathering->call->arena, query_text(query, VISIT_COLUMN_MEMBER));
+        entry.at = instant_of_day((day_number)query_int(query, VISIT_COLUMN_DAY),
+                                  second_of_instant(entry.at));
         buf_append(&gathering->entries, &entry, sizeof entry);
     }
 }

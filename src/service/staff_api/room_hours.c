@@ -4,6 +4,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_sql.h"
 #include "core/store/internal.h"
+#include "lib/db/columns.h"
 
 struct room_booking {
     const char *session;
@@ -12,6 +13,15 @@ struct room_booking {
     bool has_place; /* Otherwise it waits. */
     const struct room_booking *next;
 };
+
+#define ROOM_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(ROOM_COLUMN_SESSION, "session")                                                          \
+    NEXT(ROOM_COLUMN_STARTS_AT, "starts_at")                                                       \
+    NEXT(ROOM_COLUMN_ENDS_AT, "ends_at")                                                           \
+    NEXT(ROOM_COLUMN_SEATS, "seats")                                                               \
+    NEXT(ROOM_COLUMN_HAS_PLACE, "CAST(" BOOKING_HAS_PLACE " AS INTEGER)")
+enum { COLUMNS_NUMBERED(ROOM_COLUMNS) };
+#define SELECT_ROOM_COLUMNS "SELECT " COLUMNS_SQL(ROOM_COLUMNS)
 
 static const struct room_booking *read_bookings(struct store *store, const char *room,
                                                 struct day_span days, struct arena *arena)
@@ -22,17 +32,17 @@ static const struct room_booking *read_bookings(struct store *store, const char 
     session_id_make(room, days.last + 1, -1, end);
     struct query *query =
         db_query(store_db(store),
-                 "SELECT session, starts_at, ends_at, seats, CAST(" BOOKING_HAS_PLACE " AS INTEGER)"
+                 SELECT_ROOM_COLUMNS
                  " FROM booking b WHERE session >= ?1 AND session < ?2 AND " BOOKING_IS_CURRENT
                  " ORDER BY session DESC",
                  "ss", first, end);
     while (query_next(query)) {
         struct room_booking *one = arena_alloc(arena, sizeof *one);
-        *one = (struct room_booking){arena_strdup(arena, query_text(query, 0)),
-                                     query_int(query, 1),
-                                     query_int(query, 2),
-                                     (int32_t)query_int(query, 3),
-                                     query_int(query, 4) != 0,
+        *one = (struct room_booking){arena_strdup(arena, query_text(query, ROOM_COLUMN_SESSION)),
+                                     query_int(query, ROOM_COLUMN_STARTS_AT),
+                                     query_int(query, ROOM_COLUMN_ENDS_AT),
+                                     (int32_t)query_int(query, ROOM_COLUMN_SEATS),
+                                     query_int(query, ROOM_COLUMN_HAS_PLACE) != 0,
                                      list};
         list = one;
     }

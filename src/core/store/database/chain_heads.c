@@ -3,6 +3,16 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "lib/db/columns.h"
+
+#define HEAD_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(HEAD_COLUMN_STATION, "station")                                                          \
+    NEXT(HEAD_COLUMN_IS_ACTIVE, "state = 'active'")                                                \
+    NEXT(HEAD_COLUMN_INCARNATION, "incarnation")                                                   \
+    NEXT(HEAD_COLUMN_LAST_SEQ, "last_seq")                                                         \
+    NEXT(HEAD_COLUMN_CHAIN, "chain")                                                               \
+    NEXT(HEAD_COLUMN_LAST_CONTACT, "last_contact")
+enum { COLUMNS_NUMBERED(HEAD_COLUMNS) };
 
 struct chain_head *head_find(struct store *store, const char *kiosk)
 {
@@ -11,24 +21,22 @@ struct chain_head *head_find(struct store *store, const char *kiosk)
             return &store->heads[i];
         }
     }
-    struct query *query = db_query(store->db,
-                                   "SELECT station, state = 'active', incarnation, last_seq, chain,"
-                                   " last_contact FROM kiosk WHERE id = ?1",
-                                   "s", kiosk);
+    struct query *query = db_query(
+        store->db, "SELECT " COLUMNS_SQL(HEAD_COLUMNS) " FROM kiosk WHERE id = ?1", "s", kiosk);
     if (!query_next(query)) {
         return NULL;
     }
-    struct chain_head head = {.is_active = query_int(query, 1) != 0,
-                              .incarnation = query_int(query, 2),
-                              .last_seq = query_int(query, 3),
-                              .last_contact = query_int(query, 5)};
+    struct chain_head head = {.is_active = query_int(query, HEAD_COLUMN_IS_ACTIVE) != 0,
+                              .incarnation = query_int(query, HEAD_COLUMN_INCARNATION),
+                              .last_seq = query_int(query, HEAD_COLUMN_LAST_SEQ),
+                              .last_contact = query_int(query, HEAD_COLUMN_LAST_CONTACT)};
     size_t len = 0;
-    const void *chain = query_blob(query, 4, &len);
+    const void *chain = query_blob(query, HEAD_COLUMN_CHAIN, &len);
     if (len == sizeof head.chain) {
         memcpy(head.chain, chain, len);
     }
     str_copy(head.kiosk, sizeof head.kiosk, kiosk);
-    str_copy(head.station, sizeof head.station, query_text(query, 0));
+    str_copy(head.station, sizeof head.station, query_text(query, HEAD_COLUMN_STATION));
     query_end(query);
     store->heads = xrealloc(store->heads, (store->heads_len + 1) * sizeof head);
     store->heads[store->heads_len] = head;

@@ -9,6 +9,7 @@
 #include "core/store/envelopes/search_block.h"
 #include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"
+#include "lib/db/columns.h"
 
 #define META_KINDS "typed_kinds"
 
@@ -244,23 +245,33 @@ static void describe_kinds(const struct store *store, char out[OP_KIND_COUNT + 1
     out[OP_KIND_COUNT] = '\0';
 }
 
+#define OLD_OP_COLUMNS(FIRST, NEXT)                                                                \
+    FIRST(OLD_OP_COLUMN_N, "n")                                                                    \
+    NEXT(OLD_OP_COLUMN_KIND, "kind")                                                               \
+    NEXT(OLD_OP_COLUMN_ID, "id")                                                                   \
+    NEXT(OLD_OP_COLUMN_KIOSK, "kiosk")                                                             \
+    NEXT(OLD_OP_COLUMN_BODY, "body")                                                               \
+    NEXT(OLD_OP_COLUMN_JUDGED_AT, "judged_at")                                                     \
+    NEXT(OLD_OP_COLUMN_ENVELOPE_HASH, "envelope_hash")
+enum { COLUMNS_NUMBERED(OLD_OP_COLUMNS) };
+
 static void enter_old(struct store *store, struct query *query, struct arena *arena)
 {
-    struct op op = {.has_envelope = !query_is_null(query, 6)};
-    struct apply_context context = {.arrived_at = query_int(query, 5)};
+    struct op op = {.has_envelope = !query_is_null(query, OLD_OP_COLUMN_ENVELOPE_HASH)};
+    struct apply_context context = {.arrived_at = query_int(query, OLD_OP_COLUMN_JUDGED_AT)};
     struct application a = {.store = store, .op = &op, .context = &context};
-    int kind = op_kind_parse(query_text(query, 1));
+    int kind = op_kind_parse(query_text(query, OLD_OP_COLUMN_KIND));
     const struct typed_row *row = typed_find_row(store, kind);
     if (row == NULL && kind != OP_ERASE) {
         return;
     }
     size_t len = 0;
-    const void *id = query_blob(query, 2, &len);
+    const void *id = query_blob(query, OLD_OP_COLUMN_ID, &len);
     memcpy(op.id.bytes, id, len < OP_ID_SIZE ? len : OP_ID_SIZE);
-    str_copy(op.kiosk, sizeof op.kiosk, query_text(query, 3));
-    op.body = arena_strdup(arena, query_text(query, 4));
+    str_copy(op.kiosk, sizeof op.kiosk, query_text(query, OLD_OP_COLUMN_KIOSK));
+    op.body = arena_strdup(arena, query_text(query, OLD_OP_COLUMN_BODY));
     a.kind = (enum op_kind)kind;
-    a.n = query_int(query, 0);
+    a.n = query_int(query, OLD_OP_COLUMN_N);
     a.judged_at = context.arrived_at;
     if (body_parse("", op.body, &a.body) != OK) {
         return;
@@ -291,8 +302,7 @@ enum status typed_begin(struct store *store)
     }
     struct arena arena = {0};
     struct query *query =
-        db_scan(store->db,
-                "SELECT n, kind, id, kiosk, body, judged_at, envelope_hash FROM op ORDER BY n", "");
+        db_scan(store->db, "SELECT " COLUMNS_SQL(OLD_OP_COLUMNS) " FROM op ORDER BY n", "");
     while (query_next(query)) {
         enter_old(store, query, &arena);
         arena_reset(&arena);

@@ -10,6 +10,7 @@
 #include "core/store/disk/location.h"
 #include "core/store/internal.h"
 #include "core/store/journal/journal.h"
+#include "lib/db/columns.h"
 #include "lib/sqlite/db.h"
 
 /* ---- damage ---- */
@@ -88,6 +89,15 @@ bool journal_continues(struct store *store, const char *path)
     return continues;
 }
 
+#define LOST_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(LOST_COLUMN_KIND, "o.kind")                                                              \
+    NEXT(LOST_COLUMN_VIA, "CASE WHEN json_valid(o.body) THEN o.body ->> 'via' END")                \
+    NEXT(LOST_COLUMN_COUNT, "count(*)")                                                            \
+    NEXT(LOST_COLUMN_FIRST_AT, "min(o.arrived_at)")                                                \
+    NEXT(LOST_COLUMN_LAST_AT, "max(o.arrived_at)")
+enum { COLUMNS_NUMBERED(LOST_COLUMNS) };
+#define SELECT_LOST_COLUMNS "SELECT " COLUMNS_SQL(LOST_COLUMNS)
+
 enum status journal_each_lost(struct store *store, const char *path, bool is_all,
                               void (*take)(void *ctx, const struct journal_lost *lost), void *ctx)
 {
@@ -97,16 +107,18 @@ enum status journal_each_lost(struct store *store, const char *path, bool is_all
     if (status == OK) {
         struct query *query =
             db_query(db,
-                     "SELECT o.kind, CASE WHEN json_valid(o.body) THEN o.body ->> 'via' END,"
-                     " count(*), min(o.arrived_at), max(o.arrived_at) FROM other.op o"
+                     SELECT_LOST_COLUMNS
+                     " FROM other.op o"
                      " WHERE (o.kiosk = 'hub' OR ?1) AND o.code NOT IN('refused', 'parked')"
                      " AND NOT EXISTS (SELECT 1 FROM main.op m WHERE m.id = o.id)"
                      " GROUP BY 1, 2 ORDER BY 1, 2",
                      "i", (int64_t)is_all);
         while (query_next(query)) {
-            take(ctx, &(struct journal_lost){query_text(query, 0), query_text(query, 1),
-                                             query_int(query, 2), query_int(query, 3),
-                                             query_int(query, 4)});
+            take(ctx, &(struct journal_lost){query_text(query, LOST_COLUMN_KIND),
+                                             query_text(query, LOST_COLUMN_VIA),
+                                             query_int(query, LOST_COLUMN_COUNT),
+                                             query_int(query, LOST_COLUMN_FIRST_AT),
+                                             query_int(query, LOST_COLUMN_LAST_AT)});
         }
         status = db_status(db);
         db_clear(db);

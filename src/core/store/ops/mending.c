@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "lib/db/columns.h"
 
 struct parked {
     struct op op;
@@ -45,34 +46,50 @@ static void read_envelope(struct store *store, int64_t n, struct arena *arena, s
     query_end(row);
 }
 
+#define PARKED_COLUMNS(FIRST, NEXT)                                                                \
+    FIRST(PARKED_COLUMN_ID, "id")                                                                  \
+    NEXT(PARKED_COLUMN_KIOSK, "kiosk")                                                             \
+    NEXT(PARKED_COLUMN_INCARNATION, "incarnation")                                                 \
+    NEXT(PARKED_COLUMN_SEQ, "seq")                                                                 \
+    NEXT(PARKED_COLUMN_KIND, "kind")                                                               \
+    NEXT(PARKED_COLUMN_WALL, "wall")                                                               \
+    NEXT(PARKED_COLUMN_OFFSET_S, "offset_s")                                                       \
+    NEXT(PARKED_COLUMN_REVISION, "revision")                                                       \
+    NEXT(PARKED_COLUMN_BODY, "body")                                                               \
+    NEXT(PARKED_COLUMN_ENVELOPE_HASH, "envelope_hash")                                             \
+    NEXT(PARKED_COLUMN_REASON, "reason")                                                           \
+    NEXT(PARKED_COLUMN_TURN, "turn")                                                               \
+    NEXT(PARKED_COLUMN_ARRIVED_AT, "arrived_at")                                                   \
+    NEXT(PARKED_COLUMN_JUDGED_AT, "judged_at")
+enum { COLUMNS_NUMBERED(PARKED_COLUMNS) };
+
 static bool read_parked(struct store *store, int64_t n, struct arena *arena, struct parked *out)
 {
     struct op *op = &out->op;
     struct query *row =
-        db_query(store->db,
-                 "SELECT id, kiosk, incarnation, seq, kind, wall, offset_s, revision, body,"
-                 " envelope_hash, reason, turn, arrived_at, judged_at FROM op WHERE n = ?1",
-                 "i", n);
+        db_query(store->db, "SELECT " COLUMNS_SQL(PARKED_COLUMNS) " FROM op WHERE n = ?1", "i", n);
     if (!query_next(row)) {
         return false;
     }
-    (void)take_bytes(row, 0, op->id.bytes, sizeof op->id.bytes);
+    (void)take_bytes(row, PARKED_COLUMN_ID, op->id.bytes, sizeof op->id.bytes);
     hex_encode(op->id.bytes, sizeof op->id.bytes, out->id);
-    (void)str_copy(op->kiosk, sizeof op->kiosk, query_text(row, 1));
-    op->incarnation = query_int(row, 2);
-    op->seq = query_int(row, 3);
-    (void)str_copy(op->kind, sizeof op->kind, query_text(row, 4));
-    op->wall = query_int(row, 5);
-    op->has_offset = !query_is_null(row, 6);
-    op->offset_s = query_int(row, 6);
-    op->revision = query_int(row, 7);
-    op->body = arena_strdup(arena, query_text(row, 8));
-    op->has_envelope = take_bytes(row, 9, op->envelope_hash, sizeof op->envelope_hash);
-    out->was_unreadable = str_equal(query_text(row, 10), reason_word(REASON_UNKNOWN_OP)) ||
-                          str_equal(query_text(row, 10), reason_word(REASON_BAD_BODY));
-    out->turn = query_int(row, 11);
-    out->arrived_at = query_int(row, 12);
-    out->judged_at = query_int(row, 13);
+    (void)str_copy(op->kiosk, sizeof op->kiosk, query_text(row, PARKED_COLUMN_KIOSK));
+    op->incarnation = query_int(row, PARKED_COLUMN_INCARNATION);
+    op->seq = query_int(row, PARKED_COLUMN_SEQ);
+    (void)str_copy(op->kind, sizeof op->kind, query_text(row, PARKED_COLUMN_KIND));
+    op->wall = query_int(row, PARKED_COLUMN_WALL);
+    op->has_offset = !query_is_null(row, PARKED_COLUMN_OFFSET_S);
+    op->offset_s = query_int(row, PARKED_COLUMN_OFFSET_S);
+    op->revision = query_int(row, PARKED_COLUMN_REVISION);
+    op->body = arena_strdup(arena, query_text(row, PARKED_COLUMN_BODY));
+    op->has_envelope =
+        take_bytes(row, PARKED_COLUMN_ENVELOPE_HASH, op->envelope_hash, sizeof op->envelope_hash);
+    out->was_unreadable =
+        str_equal(query_text(row, PARKED_COLUMN_REASON), reason_word(REASON_UNKNOWN_OP)) ||
+        str_equal(query_text(row, PARKED_COLUMN_REASON), reason_word(REASON_BAD_BODY));
+    out->turn = query_int(row, PARKED_COLUMN_TURN);
+    out->arrived_at = query_int(row, PARKED_COLUMN_ARRIVED_AT);
+    out->judged_at = query_int(row, PARKED_COLUMN_JUDGED_AT);
     query_end(row);
     read_envelope(store, n, arena, out);
     return true;

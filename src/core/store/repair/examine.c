@@ -11,6 +11,7 @@
 #include "core/store/internal.h"
 #include "core/store/ops/replica.h"
 #include "core/store/vault.h"
+#include "lib/db/columns.h"
 #include "lib/sqlite/inspect.h"
 
 enum { QUICK_BYTES = 64 << 20, FORMAT_WITH_NEW_HASHES = 45 };
@@ -49,38 +50,54 @@ static bool is_json_whole(struct store *store, char *reason)
                   "") == 0;
 }
 
+#define LINK_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(LINK_COLUMN_N, "o.n")                                                                    \
+    NEXT(LINK_COLUMN_ID, "o.id")                                                                   \
+    NEXT(LINK_COLUMN_KIOSK, "o.kiosk")                                                             \
+    NEXT(LINK_COLUMN_INCARNATION, "o.incarnation")                                                 \
+    NEXT(LINK_COLUMN_SEQ, "o.seq")                                                                 \
+    NEXT(LINK_COLUMN_KIND, "o.kind")                                                               \
+    NEXT(LINK_COLUMN_WALL, "o.wall")                                                               \
+    NEXT(LINK_COLUMN_OFFSET_S, "o.offset_s")                                                       \
+    NEXT(LINK_COLUMN_REVISION, "o.revision")                                                       \
+    NEXT(LINK_COLUMN_BODY, "o.body")                                                               \
+    NEXT(LINK_COLUMN_ENVELOPE_HASH, "o.envelope_hash")                                             \
+    NEXT(LINK_COLUMN_CHAIN, "o.chain")                                                             \
+    NEXT(LINK_COLUMN_PREVIOUS_CHAIN, "p.chain")
+enum { COLUMNS_NUMBERED(LINK_COLUMNS) };
+#define SELECT_LINK_COLUMNS "SELECT " COLUMNS_SQL(LINK_COLUMNS)
+
 /* The hub's own ops have no chain, and a parked op may have broken it when it arrived. */
 static bool are_chains_whole(struct store *store, char *reason)
 {
     bool is_whole = true;
-    struct query *query = db_scan(
-        store->db,
-        "SELECT o.n, o.id, o.kiosk, o.incarnation, o.seq, o.kind, o.wall, o.offset_s, o.revision,"
-        " o.body, o.envelope_hash, o.chain, p.chain FROM op o JOIN op p ON p.kiosk = o.kiosk"
-        " AND p.incarnation = o.incarnation AND p.seq = o.seq - 1"
-        " WHERE o.kiosk <> 'hub' AND o.code <> 'parked'",
-        "");
+    struct query *query =
+        db_scan(store->db,
+                SELECT_LINK_COLUMNS " FROM op o JOIN op p ON p.kiosk = o.kiosk"
+                                    " AND p.incarnation = o.incarnation AND p.seq = o.seq - 1"
+                                    " WHERE o.kiosk <> 'hub' AND o.code <> 'parked'",
+                "");
     while (is_whole && query_next(query)) {
         unsigned char previous[HASH_SIZE] = {0}, expected[HASH_SIZE];
-        struct op op = {.incarnation = query_int(query, 3),
-                        .seq = query_int(query, 4),
-                        .wall = query_int(query, 6),
-                        .has_offset = !query_is_null(query, 7),
-                        .offset_s = query_int(query, 7),
-                        .revision = query_int(query, 8),
-                        .body = query_text(query, 9),
-                        .has_envelope = !query_is_null(query, 10)};
-        copy_bytes(query, 1, op.id.bytes, sizeof op.id.bytes);
-        (void)str_copy(op.kiosk, sizeof op.kiosk, query_text(query, 2));
-        (void)str_copy(op.kind, sizeof op.kind, query_text(query, 5));
-        copy_bytes(query, 10, op.envelope_hash, sizeof op.envelope_hash);
-        copy_bytes(query, 11, op.chain, sizeof op.chain);
-        copy_bytes(query, 12, previous, sizeof previous);
+        struct op op = {.incarnation = query_int(query, LINK_COLUMN_INCARNATION),
+                        .seq = query_int(query, LINK_COLUMN_SEQ),
+                        .wall = query_int(query, LINK_COLUMN_WALL),
+                        .has_offset = !query_is_null(query, LINK_COLUMN_OFFSET_S),
+                        .offset_s = query_int(query, LINK_COLUMN_OFFSET_S),
+                        .revision = query_int(query, LINK_COLUMN_REVISION),
+                        .body = query_text(query, LINK_COLUMN_BODY),
+                        .has_envelope = !query_is_null(query, LINK_COLUMN_ENVELOPE_HASH)};
+        copy_bytes(query, LINK_COLUMN_ID, op.id.bytes, sizeof op.id.bytes);
+        (void)str_copy(op.kiosk, sizeof op.kiosk, query_text(query, LINK_COLUMN_KIOSK));
+        (void)str_copy(op.kind, sizeof op.kind, query_text(query, LINK_COLUMN_KIND));
+        copy_bytes(query, LINK_COLUMN_ENVELOPE_HASH, op.envelope_hash, sizeof op.envelope_hash);
+        copy_bytes(query, LINK_COLUMN_CHAIN, op.chain, sizeof op.chain);
+        copy_bytes(query, LINK_COLUMN_PREVIOUS_CHAIN, previous, sizeof previous);
         op_chain(store->env, previous, &op, expected);
         /* The hash of a boxed op covers its body either in clear or in its box. */
         if (memcmp(expected, op.chain, sizeof expected) != 0 && !vault_has_kind(store, op.kind)) {
             (void)snprintf(reason, DAMAGE_REASON_SIZE, "op %lld does not match its hash",
-                           (long long)query_int(query, 0));
+                           (long long)query_int(query, LINK_COLUMN_N));
             is_whole = false;
         }
     }

@@ -14,6 +14,7 @@
 #include "core/store/ops/replica.h"
 #include "core/store/repair/repair_report.h"
 #include "core/store/vault.h"
+#include "lib/db/columns.h"
 #include "lib/sqlite/db.h"
 
 #define LOG_MODULE "repair"
@@ -498,6 +499,16 @@ enum status rescue_store(struct store *fresh, const char *old_path,
     return status;
 }
 
+#define DRAFT_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(DRAFT_COLUMN_ID, "id")                                                                   \
+    NEXT(DRAFT_COLUMN_STATION, "station")                                                          \
+    NEXT(DRAFT_COLUMN_MEMBER, "member")                                                            \
+    NEXT(DRAFT_COLUMN_AT, "at")                                                                    \
+    NEXT(DRAFT_COLUMN_EDITS, "edits")                                                              \
+    NEXT(DRAFT_COLUMN_PLAN, "plan")                                                                \
+    NEXT(DRAFT_COLUMN_N, "n")
+enum { COLUMNS_NUMBERED(DRAFT_COLUMNS) };
+
 /* The old database is not attached, because its damage would then count as the store's. */
 static enum status copy_drafts(struct store *store, struct db *old)
 {
@@ -506,13 +517,13 @@ static enum status copy_drafts(struct store *store, struct db *old)
         return status;
     }
     db_run(store->db, "DELETE FROM draft", "");
-    struct query *query =
-        db_query(old, "SELECT id, station, member, at, edits, plan, n FROM draft", "");
+    struct query *query = db_query(old, "SELECT " COLUMNS_SQL(DRAFT_COLUMNS) " FROM draft", "");
     while (query_next(query)) {
         db_run(store->db, "INSERT INTO draft VALUES(?1, ?2, ?3, ?4, ?5, ?6, ?7)", "sssissi",
-               query_text(query, 0), query_text(query, 1), query_text(query, 2),
-               query_int(query, 3), query_text(query, 4), query_text(query, 5),
-               query_int(query, 6));
+               query_text(query, DRAFT_COLUMN_ID), query_text(query, DRAFT_COLUMN_STATION),
+               query_text(query, DRAFT_COLUMN_MEMBER), query_int(query, DRAFT_COLUMN_AT),
+               query_text(query, DRAFT_COLUMN_EDITS), query_text(query, DRAFT_COLUMN_PLAN),
+               query_int(query, DRAFT_COLUMN_N));
     }
     if (db_status(old) != OK) {
         store_rollback(store);

@@ -10,6 +10,7 @@
 #include "core/store/envelopes/erasure.h"
 #include "core/store/internal.h"
 #include "core/store/vault_private.h"
+#include "lib/db/columns.h"
 
 /* Rises with every write; a row has the value of its write. */
 #define META_SEQ "vault_seq"
@@ -272,22 +273,30 @@ static void repeat_row(struct store *store, const char *feed, const char *key, c
     }
 }
 
-/* Of a row: tbl, key, op, key_id, box. False: the member cannot open it. */
+#define VAULT_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(VAULT_COLUMN_TABLE, "tbl")                                                               \
+    NEXT(VAULT_COLUMN_KEY, "key")                                                                  \
+    NEXT(VAULT_COLUMN_OP, "op")                                                                    \
+    NEXT(VAULT_COLUMN_KEY_ID, "key_id")                                                            \
+    NEXT(VAULT_COLUMN_BOX, "box")
+enum { COLUMNS_NUMBERED(VAULT_COLUMNS) };
+
+/* Returns false if the member cannot open the row. */
 static bool open_row(struct opening *opening, struct query *row)
 {
     struct op_id id = {0};
     size_t len = 0;
-    const void *bytes = query_blob(row, 3, &len);
+    const void *bytes = query_blob(row, VAULT_COLUMN_KEY_ID, &len);
     memcpy(id.bytes, bytes, len < OP_ID_SIZE ? len : OP_ID_SIZE);
     const struct opened_key *key = find_key(opening, &id);
-    const char *name = query_text(row, 1);
-    bytes = query_blob(row, 4, &len);
+    const char *name = query_text(row, VAULT_COLUMN_KEY);
+    bytes = query_blob(row, VAULT_COLUMN_BOX, &len);
     char *text = xalloc(len + 1);
     bool is_open = key->is_open && copy_key_open(&key->key, bind_key(name), bytes, len, text);
-    if (is_open && query_int(row, 2) != 0) {
-        repeat_op(opening->store, query_int(row, 2), name, text);
+    if (is_open && query_int(row, VAULT_COLUMN_OP) != 0) {
+        repeat_op(opening->store, query_int(row, VAULT_COLUMN_OP), name, text);
     } else if (is_open) {
-        repeat_row(opening->store, query_text(row, 0), name, text);
+        repeat_row(opening->store, query_text(row, VAULT_COLUMN_TABLE), name, text);
     }
     keys_wipe(text, len);
     free(text);
@@ -310,9 +319,10 @@ void vault_open(struct store *store, const struct member_keys *keys)
         state->seq = -1;
     }
     bool is_whole = store_meta_int(store, META_PLAIN_ROWS, 0) == 0;
-    struct query *query = db_query(
-        store->db, "SELECT tbl, key, op, key_id, box FROM vault_row WHERE seq > ?1 ORDER BY seq",
-        "i", state->seq);
+    struct query *query =
+        db_query(store->db,
+                 "SELECT " COLUMNS_SQL(VAULT_COLUMNS) " FROM vault_row WHERE seq > ?1 ORDER BY seq",
+                 "i", state->seq);
     while (query_next(query)) {
         is_whole = open_row(&opening, query) && is_whole;
     }

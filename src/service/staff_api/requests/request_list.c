@@ -12,6 +12,7 @@
 #include "core/store/records/retired.h"
 #include "features/jobs/job_sql.h"
 #include "features/requests/matter.h"
+#include "lib/db/columns.h"
 #include "lib/db/db.h"
 #include "lib/db/rehearsal.h"
 
@@ -241,6 +242,20 @@ static const char *list_visited(const struct search *search)
     return ops;
 }
 
+#define OPEN_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(OPEN_COLUMN_OP, "r.op")                                                                  \
+    NEXT(OPEN_COLUMN_KIND, "r.kind")                                                               \
+    NEXT(OPEN_COLUMN_URGENCY, "r.urgency")                                                         \
+    NEXT(OPEN_COLUMN_STATION, "k.station")                                                         \
+    NEXT(OPEN_COLUMN_DUE_AT, REQUEST_NEXT_DUE)                                                     \
+    NEXT(OPEN_COLUMN_IS_UNTAKEN, REQUEST_IS_UNTAKEN)                                               \
+    NEXT(OPEN_COLUMN_OWNER, "r.owner")                                                             \
+    NEXT(OPEN_COLUMN_FILED_AT, "r.filed_at")                                                       \
+    NEXT(OPEN_COLUMN_BACK_AT_ENDS, "CASE WHEN " HAS_JOB " THEN " BACK_AT_ENDS " ELSE 0 END")       \
+    NEXT(OPEN_COLUMN_PROMISED_URGENCY, PROMISED_URGENCY)
+enum { COLUMNS_NUMBERED(OPEN_COLUMNS) };
+#define SELECT_OPEN_COLUMNS "SELECT " COLUMNS_SQL(OPEN_COLUMNS)
+
 static struct request_entries find_open(const struct search *search)
 {
     const char *visited = NULL;
@@ -249,18 +264,17 @@ static struct request_entries find_open(const struct search *search)
     struct urgency_memo *memos = arena_array(reader->arena, MEMOS, sizeof *memos);
     struct query *query = db_query(
         search->db,
-        "SELECT r.op, r.kind, r.urgency, k.station, " REQUEST_NEXT_DUE ", " REQUEST_IS_UNTAKEN
-        ", r.owner, r.filed_at, CASE WHEN " HAS_JOB " THEN " BACK_AT_ENDS
-        " ELSE 0 END, " PROMISED_URGENCY
+        SELECT_OPEN_COLUMNS
         " FROM request r INDEXED BY request_listed LEFT JOIN kiosk k ON k.id = r.kiosk"
         " WHERE" OF_STATION " AND " REQUEST_HAS_OPEN_STATE " AND " REQUEST_IS_OPEN FILTERED,
         FILTER_TYPES "i", FILTER_VALUES(search), reader->now - reader->now % MINUTE_S);
     while (query_next(query)) {
-        const struct urgency_memo *memo =
-            recall_urgency(search, memos, query_text(query, 1), query_text(query, 2),
-                           query_text(query, 3), query_text(query, 9));
-        int64_t op = query_int(query, 0);
-        instant due_at = query_int(query, 4);
+        const struct urgency_memo *memo = recall_urgency(
+            search, memos, query_text(query, OPEN_COLUMN_KIND),
+            query_text(query, OPEN_COLUMN_URGENCY), query_text(query, OPEN_COLUMN_STATION),
+            query_text(query, OPEN_COLUMN_PROMISED_URGENCY));
+        int64_t op = query_int(query, OPEN_COLUMN_OP);
+        instant due_at = query_int(query, OPEN_COLUMN_DUE_AT);
         if (memo->is_due_covered) {
             due_at = twin_cover_due(reader->store, reader->member, op, due_at);
         }
@@ -270,12 +284,15 @@ static struct request_entries find_open(const struct search *search)
             is_overdue =
                 strstr(visited, arena_printf(reader->arena, " %lld ", (long long)op)) == NULL;
         }
-        unsigned tabs = TAB(OPEN) | TAB(ALL) | (query_int(query, 5) != 0 ? TAB(WAITING) : 0) |
-                        (str_equal(query_text(query, 6), reader->member->id) ? TAB(MINE) : 0) |
-                        (is_back(search, op, query_int(query, 8)) ? TAB(BACK) : 0) |
-                        (is_overdue ? TAB(OVERDUE) : 0);
+        unsigned tabs =
+            TAB(OPEN) | TAB(ALL) |
+            (query_int(query, OPEN_COLUMN_IS_UNTAKEN) != 0 ? TAB(WAITING) : 0) |
+            (str_equal(query_text(query, OPEN_COLUMN_OWNER), reader->member->id) ? TAB(MINE) : 0) |
+            (is_back(search, op, query_int(query, OPEN_COLUMN_BACK_AT_ENDS)) ? TAB(BACK) : 0) |
+            (is_overdue ? TAB(OVERDUE) : 0);
         add_entry(reader->arena, &found,
-                  (struct entry){op, !memo->is_urgent, due_at, tabs, query_int(query, 7)});
+                  (struct entry){op, !memo->is_urgent, due_at, tabs,
+                                 query_int(query, OPEN_COLUMN_FILED_AT)});
     }
     return found;
 }
@@ -388,6 +405,16 @@ static void find_bad_ratings(const struct search *search, struct request_entries
     query_end(query);
 }
 
+#define RING_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(RING_COLUMN_OP, "r.op")                                                                  \
+    NEXT(RING_COLUMN_TICKET, "r.ticket")                                                           \
+    NEXT(RING_COLUMN_CLOSED_AT, "r.closed_at")                                                     \
+    NEXT(RING_COLUMN_RINGS, "r.rings")                                                             \
+    NEXT(RING_COLUMN_RUNG_AT, "r.rung_at")                                                         \
+    NEXT(RING_COLUMN_CONTACT, "e.contact")
+enum { COLUMNS_NUMBERED(RING_COLUMNS) };
+#define SELECT_RING_COLUMNS "SELECT " COLUMNS_SQL(RING_COLUMNS)
+
 static void find_follow_ups(const struct search *search, const struct request_kind *kind,
                             struct request_entries *found)
 {
@@ -396,26 +423,27 @@ static void find_follow_ups(const struct search *search, const struct request_ki
     instant hour = until - until % HOUR_S; /* Pages can share the result for so long. */
     struct query *query = db_query(
         search->db,
-        "SELECT r.op, r.ticket, r.closed_at, r.rings, r.rung_at, e.contact"
+        SELECT_RING_COLUMNS
         " FROM request r INDEXED BY request_to_ring JOIN envelope e ON e.op = r.op WHERE" OF_STATION
         " AND r.state = 'done' AND r.rings < 3 AND r.kind = ?7 AND r.closed_at > ?8"
         " AND r.closed_at <= ?9 AND r.rating IS NULL" FILTERED,
         FILTER_TYPES "sii", FILTER_VALUES(search), kind->id, hour - TO_RING_LATE_S, hour + HOUR_S);
     for (struct rehearsal r = query_rehearse(query); rehearsal_next(&r);) {
-        (void)may_ring(search, query_text(query, 1), kind->id);
+        (void)may_ring(search, query_text(query, RING_COLUMN_TICKET), kind->id);
     }
     while (query_next(query)) {
         size_t len = 0;
-        const unsigned char *contact = query_blob(query, 5, &len);
-        instant at = request_follow_up_at(query_int(query, 2), kind->follow_up_days,
-                                          (int32_t)query_int(query, 3), query_int(query, 4));
-        bool is_in_time =
-            query_int(query, 2) > until - TO_RING_LATE_S && query_int(query, 2) <= until;
+        const unsigned char *contact = query_blob(query, RING_COLUMN_CONTACT, &len);
+        instant at = request_follow_up_at(
+            query_int(query, RING_COLUMN_CLOSED_AT), kind->follow_up_days,
+            (int32_t)query_int(query, RING_COLUMN_RINGS), query_int(query, RING_COLUMN_RUNG_AT));
+        bool is_in_time = query_int(query, RING_COLUMN_CLOSED_AT) > until - TO_RING_LATE_S &&
+                          query_int(query, RING_COLUMN_CLOSED_AT) <= until;
         if (is_in_time && at != 0 && at <= reader->now && matter_contact_is_phone(contact, len) &&
-            may_ring(search, query_text(query, 1), kind->id)) {
-            add_entry(
-                reader->arena, found,
-                (struct entry){query_int(query, 0), 1, query_int(query, 2), .tabs = TAB(CALL)});
+            may_ring(search, query_text(query, RING_COLUMN_TICKET), kind->id)) {
+            add_entry(reader->arena, found,
+                      (struct entry){query_int(query, RING_COLUMN_OP), 1,
+                                     query_int(query, RING_COLUMN_CLOSED_AT), .tabs = TAB(CALL)});
         }
     }
 }
