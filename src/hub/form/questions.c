@@ -6,6 +6,7 @@
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/riders.h"
+#include "features/emergency/warning.h"
 #include "features/riders/amenity.h"
 #include "hub/form/fields.h"
 #include "service/intent/addition.h"
@@ -68,9 +69,10 @@ static void put_option_extras(struct intake *intake, const struct field *field,
         const char *tell = intake->call.member != NULL && !intake->call.is_finding
                                ? html_say(html, MSG_INTAKE_TELL_CALLER)
                                : "";
-        struct markup warning =
-            html_format(html, "%s<span><span class=\"plain-only\">%s · </span>%s <b>%s</b></span>",
-                        markup_icon(html, "alert"), option->name, tell, option->warning);
+        struct markup warning = html_format(
+            html, "%s<span><span class=\"plain-only\">%s · </span>%s <b>%s</b></span>",
+            markup_icon(html, "alert"), option->name, tell,
+            warning_word_option(html->arena, intake->catalogue, intake->call.station, option));
         html_notice_box(
             html, (struct web_notice){
                       "warn", warning,

@@ -4,12 +4,14 @@
 
 #include <jansson.h>
 
+#include "features/emergency/warning.h"
 #include "service/public/ticket.h"
 
 /* Returns the first warning of an answer that anybody may read. */
-static struct text find_warning(const struct request_kind *kind, const json_t *answers,
-                                struct arena *arena)
+static struct text find_warning(const struct ticket_reading *reading, const json_t *answers)
 {
+    const struct request_kind *kind = reading->kind;
+    struct arena *arena = reading->arena;
     for (size_t i = 0; i < kind->fields_len; i++) {
         const struct field *field = &kind->fields[i];
         const json_t *value = json_object_get(answers, field->id);
@@ -21,7 +23,9 @@ static struct text find_warning(const struct request_kind *kind, const json_t *a
                 id != NULL ? field_find_option(field, arena_strndup(arena, id, strcspn(id, ".")))
                            : NULL;
             if (option != NULL && !text_is_empty(option->warning)) {
-                return option->warning;
+                return warning_word_option(arena, reading->catalogue,
+                                           reading->station != NULL ? reading->station->id : "",
+                                           option);
             }
         }
     }
@@ -38,8 +42,7 @@ const char *told_read_warning(struct store *store, const struct ticket_reading *
         "s", reading->view.ticket);
     json_t *body = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
     query_end(query);
-    struct text warning =
-        find_warning(reading->kind, json_object_get(body, "fields"), reading->arena);
+    struct text warning = find_warning(reading, json_object_get(body, "fields"));
     json_decref(body);
     return text_in(warning, reading->lang);
 }

@@ -8,6 +8,7 @@
 #include "core/i18n/msg/kiosk.h"
 #include "core/i18n/msg/tickets.h"
 #include "core/i18n/msg/timetable.h"
+#include "features/emergency/warning.h"
 #include "kiosk/layout/canvas.h"
 
 #include <assert.h>
@@ -235,7 +236,9 @@ const char *slip_phone_words(const struct canvas *canvas)
 
 struct banner warning_banner(const struct canvas *canvas, const struct draft_warning *warning)
 {
-    return (struct banner){TONE_RED, "alert", canvas_text(canvas, warning->option->warning), NULL};
+    struct text words = warning_word_option(canvas->arena, canvas->app->setup.catalogue,
+                                            canvas->app->setup.station, warning->option);
+    return (struct banner){TONE_RED, "alert", canvas_text(canvas, words), NULL};
 }
 
 const char *due_words(const struct canvas *canvas, const char *request, const char *urgency)

@@ -468,6 +468,15 @@ static void put_small_print(struct html *html, bool has_code)
         html_say(html, MSG_PAGE_AS_OF, ticket_moment(html, html->now)));
 }
 
+static void put_offer_to_keep(struct ticket_work *work, bool is_secret)
+{
+    if (may_keep(work)) {
+        struct kept_ticket kept = describe_kept(work);
+        kept.is_secret = is_secret;
+        kept_put_offer(&work->visit, &kept);
+    }
+}
+
 enum route_next ticket_write_page(struct ticket_work *work, int status)
 {
     struct public_visit *visit = &work->visit;
@@ -515,11 +524,7 @@ enum route_next ticket_write_page(struct ticket_work *work, int status)
     if (has_code && has_sent) {
         kept_note_arrival(visit);
     }
-    if (may_keep(work)) {
-        struct kept_ticket kept = describe_kept(work);
-        kept.is_secret = !markup_is_empty(help);
-        kept_put_offer(visit, &kept);
-    }
+    put_offer_to_keep(work, !markup_is_empty(help));
     ticket_put_dates(work);
     ticket_put_history(work, told);
     if (has_code && !is_code_first) {

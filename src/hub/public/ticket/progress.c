@@ -16,6 +16,7 @@
 #include "core/staff/member.h"
 #include "core/staff/standing.h"
 #include "features/emergency/life.h"
+#include "features/emergency/warning.h"
 #include "features/requests/photos.h"
 #include "features/tickets/date_tally.h"
 #include "hub/form/told.h"
@@ -111,7 +112,9 @@ void ticket_put_warnings(struct ticket_work *work)
     const struct public_ticket *ticket = &work->ticket;
     bool has_code = ticket->access == ACCESS_CODE;
     const char *warning = told_read_warning(html->store, &work->reading);
-    const char *danger = html_say(html, MSG_DANGER_WARNING);
+    const char *station = ticket->station != NULL ? ticket->station->id : "";
+    const char *danger =
+        text_in(warning_word_danger(html->arena, work->reading.catalogue, station), html->lang);
     html_notice(html, "bad", str_equal(warning, danger) ? NULL : warning);
     struct alarm *alarms = NULL;
     if (has_code && life_list(html->store, ticket->number, html->arena, &alarms) > 0 &&
