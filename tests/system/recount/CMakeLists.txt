@@ -9,7 +9,7 @@ target_include_directories(life PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(life PRIVATE flags service PUBLIC store_fixture life_engine)
 
 add_executable(yizhan-life main.c)
-target_link_libraries(yizhan-life PRIVATE flags life)
+target_link_libraries(yizhan-life PRIVATE flags life writers)
 add_test(NAME programme.recount COMMAND ${Python3_EXECUTABLE} -B
   ${CMAKE_CURRENT_SOURCE_DIR}/test_recount.py ${YIZHAN_JOURNEYS})
 yizhan_long_tests(programme.recount)

@@ -352,7 +352,7 @@ class Books:
         self.flows["loans"].append(Item(of=(body["item"],), day=day_of(op["at"])))
 
     def _hand_out(self, op, body):
-        self.flows["hand-outs"].append(Item(of=(body["item"],), n=body["n"], day=day_of(op["at"])))
+        self.flows["hand-outs"].append(Item(of=(body["item"],), day=day_of(op["at"])))
 
     # ---- what is so at an instant ----
 
@@ -473,10 +473,12 @@ class Books:
                 came[event, day] += self.came.get(ticket, booking["seats"])
         return came
 
-    def _is_in_imported_sum(self, figure, item):
+    def _is_in_imported_sum(self, figure, item, first, last):
+        """Only a sum that the period counts stands in for the event."""
         return item.is_unrecorded and any(
             one.get("batch") and one["figure"] == figure["id"] and one["grid"] in ("", item.grid)
-            and one["first"] <= item.day.isoformat() <= one["last"] for one in self.supplements.values())
+            and first.isoformat() <= one["first"] <= item.day.isoformat() <= one["last"] <= last.isoformat()
+            for one in self.supplements.values())
 
     def _gather_flows(self):
         flows = self.flows
@@ -515,7 +517,7 @@ class Books:
         measure, day = figure["counts"], min(last, day_of(self.now))
         if measure not in STOCKS:
             items = [item for item in self.flows[measure] if first <= item.day <= last
-                     and not self._is_in_imported_sum(figure, item)]
+                     and not self._is_in_imported_sum(figure, item, first, last)]
         elif day in self.stocks:
             items = self.stocks[day][measure]
         else:
@@ -535,7 +537,8 @@ class Books:
             return Amount(None, False)
         grids = [row["id"] for row in self.own("grid")]
         added = [one for one in self.supplements.values() if has_added and one["figure"] == figure["id"]
-                 and first.isoformat() <= one["first"] and one["last"] <= last.isoformat()]
+                 and (first.isoformat() <= one["first"] or figure["counts"] in STOCKS)
+                 and one["last"] <= last.isoformat()]
         items = self._counted(figure, first, last)
         if figure["counts"] == "entered" and not added:
             return Amount(None, False)

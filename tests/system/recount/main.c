@@ -1,9 +1,12 @@
-/* yizhan-life FOLDER CONTENT [SEED]: a hub's database with the demo station's life from February
- * 2026 to the morning of 2027-03-23, and what the second count (test_recount.py) needs beside it:
- * diary.jsonl, and shown.jsonl with the cells of the ledger's tables. */
+/* yizhan-life FOLDER CONTENT [SEED [PERIOD…]]: a hub's database with the demo station's life from
+ * February 2026 to the morning of 2027-03-23, and what the second count (test_recount.py) needs
+ * beside it: diary.jsonl, shown.jsonl with the cells of the ledger's tables, and the report of the
+ * page 数据和报表 for each period, as page.PERIOD.csv and page.PERIOD.xlsx. */
 #include <stdlib.h>
 
 #include "base/str.h"
+#include "features/stats/key_figures/report.h"
+#include "features/stats/writers/paper.h"
 #include "system/recount/tour.h"
 
 static FILE *create(const char *folder, const char *name, struct arena *arena)
@@ -32,12 +35,52 @@ static void put_tables(struct life *life, const char *kind, const char *months, 
     }
 }
 
+static void put_paper(const struct document *document, enum paper_format format, FILE *out)
+{
+    struct press press = {};
+    struct buf bytes = {};
+    if (paper_write(&press, document, format, &bytes) != OK ||
+        fwrite(bytes.data, 1, bytes.len, out) != bytes.len || fclose(out) != 0) {
+        fprintf(stderr, "%s cannot be written\n", document->title);
+        exit(EXIT_FAILURE);
+    }
+    buf_fini(&bytes);
+    press_fini(&press);
+}
+
+/* Unlike yizhanctl, the page also takes a week, and counts from the months that the hub keeps. */
+static void put_page(struct life *life, struct key_cache *cache, const char *folder,
+                     const char *period)
+{
+    struct arena arena = {};
+    struct document document;
+    struct test_hub *hub = life_hub(life);
+    struct paper_order order = {.store = hub->store,
+                                .keys = &hub->keys,
+                                .station = LIFE_STATION,
+                                .now = life_now(life),
+                                .lang = LANG_ZH};
+    if (!months_parse(period, &order.months) && !months_parse_week(period, &order.months)) {
+        fprintf(stderr, "%s is no period\n", period);
+        exit(EXIT_FAILURE);
+    }
+    const struct key_summary *summary = key_summary_make(cache, &order, &arena);
+    struct making making = making_begin(&order, &arena, &document);
+    (void)key_report_add(&making, summary);
+    key_report_add_services(&making, summary);
+    for (enum paper_format format = FORMAT_XLSX; format <= FORMAT_CSV; format++) {
+        const char *name = arena_printf(&arena, "page.%s.%s", period, paper_format_word(format));
+        put_paper(&document, format, create(folder, name, &arena));
+    }
+    arena_fini(&arena);
+}
+
 int main(int argc, char **argv)
 {
     struct arena arena = {0};
     int64_t seed = 1;
-    if (argc < 3 || argc > 4 || (argc == 4 && !str_to_int(argv[3], 0, INT64_MAX, &seed))) {
-        fprintf(stderr, "Usage: yizhan-life FOLDER CONTENT [SEED]\n");
+    if (argc < 3 || (argc > 3 && !str_to_int(argv[3], 0, INT64_MAX, &seed))) {
+        fprintf(stderr, "Usage: yizhan-life FOLDER CONTENT [SEED [PERIOD...]]\n");
         return 2;
     }
     struct life_plan plan = {.folder = argv[1],
@@ -56,6 +99,11 @@ int main(int argc, char **argv)
         put_tables(life, "figures/MONTHS/in/TABLE", all[i], shown, &arena);
         put_tables(life, "figures/MONTHS/outcomes", all[i], shown, &arena);
     }
+    struct key_cache *cache = key_cache_create();
+    for (int i = 4; i < argc; i++) {
+        put_page(life, cache, argv[1], argv[i]);
+    }
+    key_cache_destroy(cache);
     life_end(life);
     arena_fini(&arena);
     return fclose(plan.diary) == 0 && fclose(shown) == 0 ? EXIT_SUCCESS : EXIT_FAILURE;

@@ -17,7 +17,7 @@ figures:
   - {id: x-learners, name: 学习人次, unit: 人次, counts: attendance, of: [learn, live-friday]}
   - {id: x-shown-hours, name: 送服务时长, counts: volunteer-hours, of: [guest-show, team-service]}
   - {id: x-umbrellas, name: 借伞, unit: 把, counts: loans, of: [umbrellas]}
-  - {id: x-masks, name: 口罩, unit: 只, counts: hand-outs, of: [masks]}
+  - {id: x-masks, name: 口罩, unit: 份, counts: hand-outs, of: [masks]}
   - {id: x-met, name: 按时到场, unit: 次, counts: alarms-in-time}
   - {id: x-posted, name: 上墙, unit: 件, counts: posted}
   - {id: x-fulfilled, name: 办成, unit: 件, counts: fulfilled}

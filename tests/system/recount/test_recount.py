@@ -2,7 +2,8 @@
 
 The demo station lives through fourteen months (life.h). Then `yizhanctl report` writes its papers,
 and every number in them and in the ledger's tables must be what the books say, with its colour and
-its sign of a supplement. With a SEED: another life, and every paper of all months in all formats."""
+its sign of a supplement. So must the page 数据和报表, with every figure in every kind of column.
+With a SEED: another life, every paper of all months in all formats, and the page of every week."""
 
 import collections
 import concurrent.futures
@@ -22,6 +23,7 @@ import tempfile
 import time
 
 import printed
+import summary
 from books import DAY, day_of, midnight, month_after
 from jobs import JobBooks
 from printed import Cell
@@ -35,6 +37,13 @@ NOW = midnight(datetime.date(2027, 3, 23)) + 9 * 3600  # where yizhan-life ends
 MONTHS = [f"{month_after(datetime.date(2025, 12, 1), n):%Y-%m}" for n in range(16)]
 PERIODS = MONTHS + ["2025-q4", "2026-q1", "2026-q2", "2026-q3", "2026-q4", "2027-q1", "2025", "2026", "2027"]
 SOME_PERIODS = ["2027-03", "2027-q1", "2026"]
+WEEKS = [f"{datetime.date(2025, 12, 22) + 7 * n * DAY}" for n in range(66)]
+# A year's end and the weeks after it, both before the life and in it; its first day; the end of a month within a week,
+# on its Sunday and just before its Monday; the middle of a month; last week and this one.
+SOME_WEEKS = ["2025-12-29", "2026-01-05", "2026-01-26", "2026-02-09", "2026-03-30", "2026-05-25", "2026-06-01",
+              "2026-12-21", "2026-12-28", "2027-01-04", "2027-01-25", "2027-03-15", "2027-03-22"]
+SPANS = ("period", "before", "year-so-far", "year-before")
+PAGE, BY_GRID = "form/all-columns", "form/all-grids"
 FORMATS = ("csv", "xlsx", "pdf")
 EVERYTHING = "overview/everything"
 FORMS_OF_REQUESTS = ("form/street-monthly", "form/by-grid")
@@ -47,6 +56,9 @@ WRONG_TOLD = 60
 
 
 def days_of(period):
+    if period in WEEKS:
+        monday = datetime.date.fromisoformat(period)
+        return monday, monday + 6 * DAY
     year, _, part = period.partition("-")
     month, months = (1, 12) if not part else (3 * int(part[1]) - 2, 3) if part[0] == "q" else (int(part), 1)
     first = datetime.date(int(year), month, 1)
@@ -54,9 +66,12 @@ def days_of(period):
 
 
 def days_of_span(span, first, last):
-    back = {"period": 0, "before": last.month - first.month + 1, "year-before": 12}.get(span)
+    """None: the report leaves the column out."""
     if span == "year-so-far":
-        return first.replace(month=1), last
+        return last.replace(month=1, day=1), last
+    if last - first == 6 * DAY:
+        return {"period": (first, last), "before": (first - 7 * DAY, first - DAY)}.get(span)
+    back = {"period": 0, "before": last.month - first.month + 1, "year-before": 12}[span]
     return month_after(first, -back), month_after(last, 1 - back) - DAY
 
 
@@ -65,21 +80,25 @@ def zh(name):
 
 
 def make_content(folder):
-    """The demo's, with more figures, and an overview that has every one."""
+    """The demo's, with more figures, and an overview and two reports that have every one. The page shows the first report."""
     demo = shutil.copytree(ROOT / "kiosk-config", folder / "content") / STATION
     shutil.copy(HERE / "more-figures.yaml", demo)
     ids = [id for name in ("figures.yaml", "more-figures.yaml")
            for id in re.findall(r"^  - \{id: ([a-z0-9-]+),", (demo / name).read_text(), re.M)]
     tables = [f"{{id: t{i}, name: 表, figures: [{', '.join(ids[i:i + 12])}]}}" for i in range(0, len(ids), 12)]
+    reports = [{"id": paper.removeprefix("form/"), "name": "全部", "rows": [{"figure": id} for id in ids],
+                "columns": [{"name": "栏", "span": span, "each_grid": paper == BY_GRID} for span in SPANS]}
+               for paper in (PAGE, BY_GRID)]
     (demo / "everything.yaml").write_text(
-        f"overviews:\n  - {{id: everything, name: 全部, icon: list, tables: [{', '.join(tables)}]}}\n")
+        f"overviews:\n  - {{id: everything, name: 全部, icon: list, tables: [{', '.join(tables)}]}}\n"
+        f"reports: {json.dumps(reports, ensure_ascii=False)}\n")
     return demo.parent
 
 
 class Recount:
-    def __init__(self, programs, folder, seed):
-        self.programs, self.folder = programs, folder
-        subprocess.run([programs / "yizhan-life", folder, make_content(folder), seed], check=True)
+    def __init__(self, programs, folder, seed, page_periods):
+        self.programs, self.folder, self.page_periods = programs, folder, page_periods
+        subprocess.run([programs / "yizhan-life", folder, make_content(folder), seed, *page_periods], check=True)
         with contextlib.closing(sqlite3.connect(folder / "hub.db")) as db:
             states = dict(db.execute("SELECT ticket, state FROM report_booking"))
             # Whether the history ends with an item on loan is a matter of chance.
@@ -109,7 +128,8 @@ class Recount:
         report = self.books.content["report"][id]
         return ([(row["figure"], zh(row.get("name", figures[row["figure"]]["name"])))
                  for row in report["rows"] if "figure" in row],
-                [(days_of_span(column.get("span", "period"), *days), grid) for column in report["columns"]
+                [(span, grid) for column in report["columns"]
+                 if (span := days_of_span(column.get("span", "period"), *days))
                  for grid in (each_grid if column.get("each_grid") else [column.get("grid")])])
 
     def compare(self, where, got, expected):
@@ -227,10 +247,12 @@ class Recount:
         """Each figure in all periods; each paper in all formats, of a month, a quarter and a year."""
         papers = [f"{word}/{row['id']}" for kind, word in (("report", "form"), ("overview", "overview"))
                   for row in self.books.own(kind)] + ["events", "outcomes"]
+        papers = [paper for paper in papers if paper not in (PAGE, BY_GRID)]
+        by_grid = [(BY_GRID, period, "csv") for period in (PERIODS if wants_all else ["2027-01", "2027-q1", "2027"])]
         if wants_all:
-            return list(itertools.product(papers, PERIODS, FORMATS))
+            return by_grid + list(itertools.product(papers, PERIODS, FORMATS))
         papers.remove(EVERYTHING)
-        return [(paper, period, "csv") for paper in (EVERYTHING, "outcomes") for period in PERIODS] + [
+        return by_grid + [(paper, period, "csv") for paper in (EVERYTHING, "outcomes") for period in PERIODS] + [
             (paper, SOME_PERIODS[(i + k) % 3], format)
             for i, paper in enumerate(papers) for k, format in enumerate(FORMATS)]
 
@@ -248,6 +270,17 @@ class Recount:
                     check = self.check_list if format == "csv" else self.check_table
                     check(path, paper, *self.plan(paper, period))
         return len(orders)
+
+    def check_page(self):
+        """数据和报表: its report, and the services on its last sheet."""
+        for period in self.page_periods:
+            listed, table = (self.folder / f"page.{period}.{format}" for format in ("csv", "xlsx"))
+            self.check_list(listed, PAGE, *self.plan(PAGE, period))
+            self.check_table(table, PAGE, *self.plan(PAGE, period))
+            sheet = 3 if printed.xlsx_rows(table, 3) else 2
+            services = {label.split()[0]: cells[0].n or 0 for label, cells in printed.read_xlsx(table, sheet)}
+            self.compare(f"{table.name}: services", services, summary.count_station(self.books, days_of(period)))
+        return len(self.page_periods)
 
     # ---- the ledger ----
 
@@ -322,8 +355,9 @@ class Recount:
 
 def main(programs, seed=None):
     with tempfile.TemporaryDirectory() as folder:
-        recount = Recount(pathlib.Path(programs).resolve(), pathlib.Path(folder), seed or "1")
-        papers, pages = recount.check_papers(seed is not None), recount.check_shown()
+        on_page = WEEKS + PERIODS if seed else SOME_WEEKS + ["2026-02", "2026-12", "2027-01", "2026-q4"] + SOME_PERIODS
+        recount = Recount(pathlib.Path(programs).resolve(), pathlib.Path(folder), seed or "1", on_page)
+        papers, pages = recount.check_papers(seed is not None), recount.check_shown() + recount.check_page()
         for month in MONTHS[-3:]:
             recount.check_rows(month)
         recount.check_dangling()

@@ -201,16 +201,14 @@ class Report(StationTest):
         self.did("a loan at the desk", "借用物品")
 
     def hand_out_by_each_way(self):
-        """A visitor gets two heat packs, which is one service."""
+        """A visitor gets two heat packs, which are one share and one service."""
         self.start("supplies.heat-packs")
         self.kiosk.wait_revision()
         self.at_kiosk("menu.supplies item.*heat-packs? submit 13800376022 contact.agree? submit?")
-        self.acts["发放物资"] += 2
-        self.did("heat packs at the kiosk", "领取物资")
+        self.did("heat packs at the kiosk", "领取物资", "发放物资")
         submit(self.client, self.follow(self.open("shelf"), "group=heat"), 'value="give"',
                {"move": "give", "phone": "13800376023"})
-        self.acts["发放物资"] += 2
-        self.did("heat packs at the desk", "领取物资")
+        self.did("heat packs at the desk", "领取物资", "发放物资")
 
     def enter(self, figure, name):
         save, path = 'data-part="supplement.save"', f"ledger/supplement/new/{self.own.id}-{figure}"

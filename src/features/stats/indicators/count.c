@@ -196,7 +196,8 @@ static bool is_selected(struct count *count, const struct figure *figure, const 
 }
 
 /* An office's sum is imported only for months without recorded events. It includes the events at
- * which people only checked in. A week has no part of the sum, and so keeps those events. */
+ * which people only checked in. A period that has only some of the sum's days has no part of the
+ * sum, and so keeps those events. */
 struct imported_sum {
     struct months days;
     const char *grid; /* "": the whole station */
@@ -207,14 +208,14 @@ static const struct imported_sum *
 read_imported_sums(const struct count *count, const struct figure *figure, struct months months)
 {
     const struct imported_sum *all = NULL;
-    if (months_is_week(months) ||
-        (figure->measure != MEASURE_EVENTS && figure->measure != MEASURE_ATTENDANCE)) {
+    if (figure->measure != MEASURE_EVENTS && figure->measure != MEASURE_ATTENDANCE) {
         return NULL;
     }
     struct query *query =
         db_query(count->store->db,
                  "SELECT first_day, last_day, grid FROM supplement WHERE station = ?1"
-                 " AND last_day >= ?2 AND first_day <= ?3 AND figure = ?4 AND batch <> ''",
+                 " AND last_day >= ?2 AND last_day <= ?3 AND first_day >= ?2 AND figure = ?4"
+                 " AND batch <> ''",
                  "siis", count->station, (int64_t)months.first, (int64_t)months.last, figure->id);
     while (query_next(query)) {
         struct imported_sum *one = arena_alloc(count->arena, sizeof *one);
@@ -349,10 +350,12 @@ static bool take_census(const struct count *count, struct sum *sum)
 
 /* What was told of the latest day; without a word of the whole station that is the sum of its
  * grids, if it has all of them. Grids that content has no more count as none, and stand for those
- * that have come in their place. */
+ * that have come in their place. An earlier month's number says nothing of a week's end. */
 static void take_told_stock(struct count *count, const struct figure *figure, struct sum *sum)
 {
-    struct reading told = read_supplements(count, figure, sum->months);
+    struct months days = sum->months;
+    days.first = months_are_whole(days) ? days.first : days.last;
+    struct reading told = read_supplements(count, figure, days);
     struct part *none = &sum->parts[count->grids.n], *all = none + 1;
     int64_t of_grids = 0;
     sum->rows = arena_array(count->arena, told.n + 1, sizeof(const struct counted *));

@@ -42,9 +42,24 @@ struct months months_move(struct months months, int by)
     return from_index(index_of(months.first) + by, months_count(months));
 }
 
-struct months months_of_year_so_far(struct months months)
+struct months months_of_year_so_far(struct months months, day_number today)
 {
-    return (struct months){months_around(months.last, A_YEAR).first, months.last};
+    struct months year = months_around(months.last, A_YEAR);
+    if (months.first < year.first && today < year.first) {
+        return months_around(months.first, A_YEAR);
+    }
+    return (struct months){year.first, months.last};
+}
+
+bool months_are_whole(struct months months)
+{
+    return date_of_day(months.first).day == 1 && date_of_day(months.last + 1).day == 1;
+}
+
+struct months months_overlap(struct months a, struct months b)
+{
+    return (struct months){a.first > b.first ? a.first : b.first,
+                           a.last < b.last ? a.last : b.last};
 }
 
 struct months months_week_around(day_number day)
@@ -123,7 +138,7 @@ static const char *month_words(day_number day, enum lang lang)
 
 const char *months_words(struct months months, enum lang lang, struct arena *arena)
 {
-    if (months_is_week(months)) {
+    if (!months_are_whole(months)) {
         return text_fmt(arena, lang, MSG_FIGURES_WEEK,
                         text_date_year(arena, lang, instant_of_day(months.first, 0)),
                         text_date_year(arena, lang, instant_of_day(months.last, 0)));

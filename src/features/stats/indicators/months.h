@@ -8,7 +8,8 @@
 
 enum months_length { A_MONTH = 1, A_QUARTER = 3, A_YEAR = 12 }; /* in months */
 
-/* Whole months; both days are in it. Only the key figures also take a week. */
+/* Whole months; both days are in it. Only the key figures also take a week, and the days of a year
+ * up to a week's end. */
 struct months {
     day_number first, last;
 };
@@ -21,8 +22,12 @@ static inline bool months_equal(struct months a, struct months b)
 int months_count(struct months months);
 /* As many months, so many months later or, below 0, earlier. */
 struct months months_move(struct months months, int by);
-/* From January to its end. */
-struct months months_of_year_so_far(struct months months);
+/* From January to its end. A week that lies in two years gets the later one once that has begun. */
+struct months months_of_year_so_far(struct months months, day_number today);
+/* Whether it begins and ends with a month. */
+bool months_are_whole(struct months months);
+/* The days that both have. They must have some. */
+struct months months_overlap(struct months a, struct months b);
 
 /* The week from Monday to Sunday. */
 struct months months_week_around(day_number day);

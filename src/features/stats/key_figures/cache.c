@@ -163,7 +163,7 @@ struct key_sums *key_cache_read(struct key_cache *cache, const struct key_statio
 {
     size_t regions = key_station_count_regions(station);
     struct key_sums *total = arena_array(arena, regions, sizeof *total);
-    if (months_is_week(months) || !is_sum_of_months(station, months)) {
+    if (!months_are_whole(months) || !is_sum_of_months(station, months)) {
         key_station_count(station, months, total, NULL);
         return total;
     }
@@ -179,17 +179,29 @@ struct key_sums *key_cache_read(struct key_cache *cache, const struct key_statio
     return total;
 }
 
+/* Only whole months are kept, so these days of one month are counted anew. */
+static void append_days(const struct key_station *station, struct months days, struct buf *totals)
+{
+    struct arena arena = {};
+    row_totals_append(count_begin(station->store, NULL, station->id, station->now, &arena), days,
+                      totals);
+    arena_wipe(&arena);
+    arena_fini(&arena);
+}
+
 void key_cache_prepare_count(struct key_cache *cache, const struct key_station *station,
                              struct months months, struct count *count, struct arena *arena)
 {
-    if (months_is_week(months)) {
-        return;
-    }
     struct buf totals = {0};
     struct key_sums *sums = arena_array(arena, key_station_count_regions(station), sizeof *sums);
-    for (struct months month = months_around(months.first, A_MONTH); month.last <= months.last;
+    for (struct months month = months_around(months.first, A_MONTH); month.first <= months.last;
          month = months_move(month, 1)) {
-        read_month(cache, station, month, sums, &totals);
+        struct months days = months_overlap(month, months);
+        if (months_equal(days, month)) {
+            read_month(cache, station, month, sums, &totals);
+        } else {
+            append_days(station, days, &totals);
+        }
     }
     row_totals_use(count, months, &totals);
     buf_fini(&totals);

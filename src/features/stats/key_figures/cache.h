@@ -19,7 +19,7 @@ struct key_sums *key_cache_read(struct key_cache *cache, const struct key_statio
                                 struct months months, struct arena *arena);
 
 /* Gives a count of the same station the kept row totals of these months, so that any figure of
- * requests or events there is counted from memory. It does nothing for a week. */
+ * requests or events there is counted from memory. The period may begin or end within a month. */
 void key_cache_prepare_count(struct key_cache *cache, const struct key_station *station,
                              struct months months, struct count *count, struct arena *arena);
 

@@ -27,7 +27,7 @@ static const struct {
     [KEY_CHECK_INS] = {MSG_TREND_CHECK_INS, MEASURE_CHECK_INS, .takes_entries = true},
     [KEY_LOANS] = {MSG_TREND_LOANS, MEASURE_LOANS, .takes_entries = true},
     [KEY_HAND_OUTS] = {MSG_TREND_HAND_OUTS, MEASURE_HAND_OUTS, .takes_entries = true},
-    [KEY_COLLECTIONS] = {MSG_TREND_COLLECTIONS, .measure = MEASURE_COUNT},
+    [KEY_COLLECTIONS] = {MSG_TREND_COLLECTIONS, .measure = MEASURE_HAND_OUTS},
     [KEY_SERVICES] = {MSG_TREND_SERVICES, .measure = MEASURE_COUNT},
     [KEY_ON_TIME_RATE] = {MSG_TREND_ON_TIME_RATE, MEASURE_SETTLED_IN_TIME, false, KEY_IN_TIME,
                           KEY_DUE},
@@ -151,17 +151,6 @@ void key_amount_add(struct amount *sum, struct amount more)
     sum->is_supplemented = sum->is_supplemented || more.is_supplemented;
 }
 
-/* Manual entries are left out, because they give a number of items and not of visitors. */
-static struct amount count_collections(const struct key_station *station, struct months months)
-{
-    int64_t n =
-        db_int(station->store->db, 0,
-               "SELECT count(*) FROM hand_out WHERE station = ?1 AND at >= ?2 AND at < ?3", "sii",
-               station->id, instant_of_day(months.first, 0), instant_of_day(months.last + 1, 0));
-    return (struct amount){.is_known = n > 0 || months.last >= count_first_day(station->count),
-                           .n = n};
-}
-
 /* The rows are freed after each period, because a street's year has several hundred thousand. */
 void key_station_count(const struct key_station *station, struct months months,
                        struct key_sums *out, struct buf *totals)
@@ -177,7 +166,6 @@ void key_station_count(const struct key_station *station, struct months months,
             out[i].of[key].attention = ATTENTION_NONE;
         }
     }
-    out[0].of[KEY_COLLECTIONS] = count_collections(station, months);
     for (size_t i = 0; i < key_station_count_regions(station); i++) {
         out[i].of[KEY_SERVICES] = (struct amount){0};
         for (size_t part = 0; part < KEY_SERVICE_PARTS; part++) {

@@ -272,7 +272,7 @@ static void put_own_form(struct making *making, const struct key_summary *summar
     struct arena read = {0};
     making->count = count_begin(order->store, order->keys, order->station, order->now, &read);
     for (size_t i = 0; i < report->columns_len; i++) {
-        struct months months = form_find_months(order->months, report->columns[i].span);
+        struct months months = form_find_months(order, report->columns[i].span);
         if (!months_equal(months, order->months)) {
             key_cache_prepare_count(summary->cache, &summary->rows[0].key, months, making->count,
                                     &read);

@@ -136,12 +136,18 @@ static struct paper_table *begin_table(struct making *making, struct scopes scop
 
 /* ---- forms ---- */
 
-struct months form_find_months(struct months months, enum report_span span)
+struct months form_find_months(const struct paper_order *order, enum report_span span)
 {
-    return span == SPAN_BEFORE        ? months_before(months)
-           : span == SPAN_YEAR_SO_FAR ? months_of_year_so_far(months)
-           : span == SPAN_YEAR_BEFORE ? months_move(months, -A_YEAR)
-                                      : months;
+    switch (span) {
+    case SPAN_BEFORE:
+        return months_before(order->months);
+    case SPAN_YEAR_SO_FAR:
+        return months_of_year_so_far(order->months, day_of_instant(order->now));
+    case SPAN_YEAR_BEFORE:
+        return months_move(order->months, -A_YEAR);
+    default:
+        return order->months;
+    }
 }
 
 static struct scopes scopes_of(struct making *making, const struct report *report)
@@ -152,7 +158,7 @@ static struct scopes scopes_of(struct making *making, const struct report *repor
     for (size_t i = 0; i < report->columns_len; i++) {
         const struct report_column *column = &report->columns[i];
         struct scope scope = {making_copy(making, column->name),
-                              form_find_months(making->order->months, column->span),
+                              form_find_months(making->order, column->span),
                               making_grid(making, column->grid), 0};
         if (months_is_week(making->order->months) && column->span == SPAN_YEAR_BEFORE) {
             continue; /* No week of last year is the same week. */
@@ -339,6 +345,21 @@ static bool counts_requests(const struct making *making, const struct report *re
     return false;
 }
 
+/* The year's column may be smaller than the week's, if the week lies in two years. */
+static void note_new_year(struct making *making, const struct report *report)
+{
+    struct months week = making->order->months;
+    struct months year = form_find_months(making->order, SPAN_YEAR_SO_FAR);
+    bool has_column = false;
+    for (size_t i = 0; i < report->columns_len; i++) {
+        has_column = has_column || report->columns[i].span == SPAN_YEAR_SO_FAR;
+    }
+    if (has_column && !months_equal(months_overlap(week, year), week)) {
+        making_note(making, MF(making, MSG_TREND_NEW_YEAR_NOTE,
+                               text_number(making->arena, date_of_day(year.first).year)));
+    }
+}
+
 void form_add_signs(struct making *making, const struct report *report)
 {
     const char **signs = arena_array(making->arena, report->signs_len, sizeof *signs);
@@ -366,6 +387,7 @@ void form_add(struct making *making, const struct report *report)
     }
     if (months_is_week(making->order->months)) {
         making_note(making, MT(making, MSG_TREND_WEEK_NOTE));
+        note_new_year(making, report);
     }
     making_legend(making);
     form_add_signs(making, report);

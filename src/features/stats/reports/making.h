@@ -72,8 +72,8 @@ enum status form_make(struct making *making);
 /* The sheet of form_make, for a form that the caller has found, and its lines to sign on. */
 void form_add(struct making *making, const struct report *report);
 void form_add_signs(struct making *making, const struct report *report);
-/* Returns the period of a form's column, when the form is made for `months`. */
-struct months form_find_months(struct months months, enum report_span span);
+/* Returns the period of a column of the order's form. */
+struct months form_find_months(const struct paper_order *order, enum report_span span);
 enum status overview_make(struct making *making);
 enum status events_make(struct making *making);
 enum status event_make(struct making *making);

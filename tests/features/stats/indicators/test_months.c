@@ -39,7 +39,7 @@ int main(void)
         CHECK_STR(months_parse(bad[i], &months) ? "taken" : bad[i], bad[i]);
     }
     CHECK(months_parse("2028-3", &months));
-    months = months_of_year_so_far(months);
+    months = months_of_year_so_far(months, months.first);
     CHECK_STR(days_of(months, &arena), "2028-01-01 2028-03-31");
     CHECK_STR(days_of(months_move(months_move(months, -1), -A_YEAR), &arena),
               "2026-12-01 2027-02-28");
@@ -49,6 +49,10 @@ int main(void)
     CHECK(months_equal(months_week_around(months.last), months));
     CHECK_STR(months_word(months, &arena), "2026-12-28");
     CHECK_STR(months_words(months, LANG_ZH, &arena), "2026年12月28日至2027年1月3日");
+    CHECK_STR(days_of(months_of_year_so_far(months, months.first + 3), &arena),
+              "2026-01-01 2026-12-31");
+    months = months_of_year_so_far(months, months.first + 4);
+    CHECK_STR(months_words(months, LANG_ZH, &arena), "2027年1月1日至2027年1月3日");
     /* The API, the commands and all other pages take only months. */
     CHECK(!months_parse("2027-01-04", &months) && !months_parse_week("2027-01-05", &months));
     arena_fini(&arena);
