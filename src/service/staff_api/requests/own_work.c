@@ -20,9 +20,9 @@
 #define COLUMNS                                                                                    \
     "SELECT r.ticket, r.kind, o.kind, o.judged_at, o.body ->> 'found',"                            \
     " CASE WHEN o.kind = 'done' AND EXISTS(SELECT 1 FROM ticket_event x WHERE x.ticket = r.ticket" \
-    " AND x.turn > o.turn AND x.kind = 'reopen') THEN 1 ELSE 0 END FROM op o"
+    " AND x.turn > o.turn AND x.kind = 'reopen') THEN 1 ELSE 0 END, " MERGED_LEAD " FROM op o"
 
-enum { AT_TICKET, AT_KIND, AT_OP_KIND, AT_TIME, AT_FOUND, AT_IS_REOPENED };
+enum { AT_TICKET, AT_KIND, AT_OP_KIND, AT_TIME, AT_FOUND, AT_IS_REOPENED, AT_LEAD };
 
 bool own_work_may_read(const struct member *reader, const struct member *worker)
 {
@@ -54,22 +54,27 @@ static enum own_action find_action(struct query *row)
     }
 }
 
+/* Her work on one request, together with the duplicates that were merged into it. */
 struct worked {
     struct own_row row;
-    const char *kind;
+    const char *kind, *lead;
 };
 
+/* The row has the lead's number if she has worked on the lead, and else that of her duplicate. */
 static size_t list_worked(const struct request_reader *reader, struct query *row,
                           struct worked **out)
 {
     struct buf all = {0};
-    struct worked one = {.row.ticket = ""};
+    struct worked one = {.lead = ""};
     while (query_next(row)) {
-        if (!str_equal(one.row.ticket, query_text(row, AT_TICKET))) {
-            one = (struct worked){.row.ticket =
-                                      arena_strdup(reader->arena, query_text(row, AT_TICKET)),
-                                  .kind = arena_strdup(reader->arena, query_text(row, AT_KIND))};
+        bool is_new = !str_equal(one.lead, query_text(row, AT_LEAD));
+        if (is_new) {
+            one = (struct worked){.lead = arena_strdup(reader->arena, query_text(row, AT_LEAD))};
             buf_append(&all, &one, sizeof one);
+        }
+        if (is_new || str_equal(one.lead, query_text(row, AT_TICKET))) {
+            one.row.ticket = arena_strdup(reader->arena, query_text(row, AT_TICKET));
+            one.kind = arena_strdup(reader->arena, query_text(row, AT_KIND));
         }
         one.row.at = query_int(row, AT_TIME);
         one.row.actions |= 1U << find_action(row);
@@ -166,7 +171,7 @@ struct own_work own_work_read(const struct request_reader *reader, const char *w
             " CROSS JOIN request r ON r.op = o.n WHERE o.kind = 'care_wish' AND " IS_HERS
             " UNION ALL " COLUMNS
             " CROSS JOIN ticket_event e ON e.turn = o.turn CROSS JOIN request r ON r.ticket = e.ticket"
-            " WHERE o.kind = 'hand_over' AND " IS_HERS " ORDER BY 1, 4",
+            " WHERE o.kind = 'hand_over' AND " IS_HERS " ORDER BY 7, 4, 1",
             "siii", worker, from, until, before),
         &all);
     struct own_work work = {.rows = arena_array(reader->arena, n + 1, sizeof *work.rows)};

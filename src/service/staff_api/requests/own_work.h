@@ -1,5 +1,5 @@
 /* The requests on which one member of staff has worked in a period, also those that she has passed
- * on since. They are found by her ops. Hub only. */
+ * on since. They are found by her ops. Merged requests are one, as in the figures. Hub only. */
 #ifndef SERVICE_STAFF_API_REQUESTS_OWN_WORK_H
 #define SERVICE_STAFF_API_REQUESTS_OWN_WORK_H
 

@@ -511,6 +511,25 @@ static void test_her_month_has_the_ratings_of_the_figures(struct stage *s)
     check_unhappy(s, "wang", 2);
 }
 
+static void test_her_month_counts_merged_requests_once(struct stage *s)
+{
+    const char *tickets[3];
+    for (size_t i = 0; i < 3; i++) {
+        tickets[i] = file(s, "order", "");
+        send(s, &s->head, tickets[i], "take");
+    }
+    int64_t filed = count_figure(s, "filed").n, handled = read_own_figure(s, "wang", ">经手<");
+    send(s, &s->head, tickets[2], FORMAT("merge&result=%s", tickets[1]));
+    send(s, &s->head, tickets[1], FORMAT("merge&result=%s", tickets[0]));
+    send(s, &s->head, tickets[0], "done&why=1");
+    CHECK_INT(count_figure(s, "filed").n, filed - 2);
+    CHECK_INT(read_own_figure(s, "wang", ">经手<"), handled - 2);
+    CHECK_INT(read_own_figure(s, "wang", ">办好<"), count_figure(s, "settled").n);
+    for (size_t i = 0; i < 3; i++) {
+        CHECK_INT(strstr(s->head.html, FORMAT("/matter/%s", tickets[i])) != NULL, i == 0);
+    }
+}
+
 /* ---- the export ---- */
 
 static struct workbook download(struct stage *s, struct browser *browser, const char *path)
@@ -742,6 +761,7 @@ int main(void)
         test_a_start_page_has_the_main_button,
         test_a_grid_is_told_from_the_total,
         test_her_month_has_the_ratings_of_the_figures,
+        test_her_month_counts_merged_requests_once,
         test_a_months_export_recounts_to_its_report,
     };
     static struct stage stage;
