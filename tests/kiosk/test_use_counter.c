@@ -62,6 +62,31 @@ static void test_only_the_last_text_counts(struct world *world)
     CHECK_INT(missed(world), before);
 }
 
+static void clear_search(struct world *world)
+{
+    for (size_t left = strlen(world->app.visit.finder.asked); left > 0; left--) {
+        type(world, "\b");
+    }
+    CHECK_STR(world->app.visit.finder.asked, "");
+}
+
+static void test_emptying_the_field_ends_a_search(struct world *world)
+{
+    static const struct {
+        const char *first, *second;
+        int missed;
+    } visits[] = {{"春联", "理发", 1}, {"春联", "春联", 1}, {"春联", "qqvv", 2}, {"理发", "", 0}};
+    for (size_t i = 0; i < sizeof visits / sizeof visits[0]; i++) {
+        int64_t before = missed(world);
+        search(world, "");
+        finder_set(&world->app, visits[i].first);
+        clear_search(world);
+        finder_set(&world->app, visits[i].second);
+        CHECK(world_end(world));
+        CHECK_INT(missed(world), before + visits[i].missed);
+    }
+}
+
 static void test_every_tile_counts_once_in_a_visit(struct world *world)
 {
     const struct menu *menu =
@@ -166,6 +191,7 @@ int main(void)
     world.records_use = true;
     test_a_search_counts_once_in_a_visit(&world);
     test_only_the_last_text_counts(&world);
+    test_emptying_the_field_ends_a_search(&world);
     test_every_tile_counts_once_in_a_visit(&world);
     test_nothing_discreet_counts(&world);
     test_an_errands_tile_counts_as_the_errand(&world);

@@ -152,6 +152,7 @@ void finder_refresh(struct app *app)
     finder->crisis = CRISIS_NONE;
     app->is_stale = true;
     if (finder->asked[strspn(finder->asked, " ")] == '\0') {
+        missed_end_search(app);
         finder->is_private = false;
         return;
     }

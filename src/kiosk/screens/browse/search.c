@@ -458,7 +458,6 @@ static void load(struct app *app)
     struct location *location = app_location_mutable(app);
     if (location->arg != PLACE_OPENED) {
         location->arg = PLACE_OPENED;
-        missed_end_search(app);
         finder_set(app, "");
     } else {
         finder_refresh(app);
