@@ -373,5 +373,23 @@ class OfficerTest(PageTest):
         self.raise_and_take_an_alarm()
 
 
+class ScanHintTest(PageTest):
+    def test_it_is_shown_only_at_the_address_of_the_slips(self):
+        self.begin(count=0, public_url="https://yizhan.example", options=["--phones", "on"])
+        for is_same_address in (False, True):
+            if is_same_address:
+                self.hub.stop()
+                self.hub.public_url = self.page
+                self.hub.start()
+            browser = self.open_browser()
+            browser.ask("Emulation.setDeviceMetricsOverride", width=390, height=844,
+                        deviceScaleFactor=1, mobile=False)
+            self.sign_in(browser, self.li)
+            browser.open(self.page + "/counter/guests")
+            browser.wait("document.readyState === 'complete'")
+            self.assertEqual(browser.value("!document.querySelector('#scan-hint').hidden"),
+                             is_same_address)
+
+
 if __name__ == "__main__":
     unittest.main()

@@ -40,14 +40,17 @@ static void put_search(struct html *html, const char *find)
     html_write(html, "</div>\n");
 }
 
-/* scan.js shows it on a phone. */
+/* scan.js shows it on a phone that has opened this page at the address of the slips. */
 void guest_put_scan_hint(struct html *html)
 {
-    if (public_switch_reaches_tickets(html->store)) {
-        html_notice_box(html, (struct web_notice){
-                                  "on-screen",
-                                  html_format(html, "%s", html_say(html, MSG_COUNTER_GUESTS_SCAN)),
-                                  .more = ATTRIBUTES(" id=\"scan-hint\" hidden")});
+    char url[META_VALUE_MAX];
+    if (public_switch_reaches_tickets(html->store) &&
+        store_setting_get(html->store, "public_url", url, sizeof url)) {
+        html_notice_box(
+            html,
+            (struct web_notice){
+                "on-screen", html_format(html, "%s", html_say(html, MSG_COUNTER_GUESTS_SCAN)),
+                .more = html_attributes(html, " id=\"scan-hint\" data-slips=\"%s\" hidden", url)});
     }
 }
 

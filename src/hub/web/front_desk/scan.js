@@ -4,5 +4,8 @@
 
 if (document.body.classList.contains("staff") && matchMedia("(max-width: 52rem), (pointer: coarse)").matches) {
   document.cookie = "yizhan_staff_phone=1; Path=/; SameSite=Lax" + (location.protocol === "https:" ? "; Secure" : "");
-  for (const hint of document.querySelectorAll("#scan-hint")) hint.hidden = false;
+  /* The mark and the login do not reach a slip that names another address. */
+  for (const hint of document.querySelectorAll("#scan-hint")) {
+    hint.hidden = new URL(hint.dataset.slips).origin !== location.origin;
+  }
 }
