@@ -45,17 +45,6 @@ bool care_case_may_enter(const struct ledger_call *call, const struct care_case 
     return care_may_enter(call->member, &one->file, &one->standing, one->is_called, way, result);
 }
 
-void care_update_result(const struct ledger_call *call, const struct care_case *one, int *way,
-                        int *result)
-{
-    const struct care_latest *latest = &one->standing.latest;
-    if (*way != CARE_BY_CURTAIN && *result != CARE_LATER &&
-        day_of_instant(latest->at) == day_of_instant(call->now)) {
-        *way = (int)latest->way;
-        *result = (int)latest->result;
-    }
-}
-
 struct care_case care_case_of(struct ledger_call *call, const struct care_file *file)
 {
     struct care_case one = {.plan = catalogue_find_care(call->catalogue, file->person.station),

@@ -33,9 +33,6 @@ struct care_cases care_cases_of(struct ledger_call *call, bool is_over);
 bool care_owes(const struct ledger_call *call, const struct care_case *one, enum care_way way);
 bool care_case_may_enter(const struct ledger_call *call, const struct care_case *one,
                          enum care_way way, enum care_result result);
-/* Replaces a result of today with a later one that came by another way. */
-void care_update_result(const struct ledger_call *call, const struct care_case *one, int *way,
-                        int *result);
 /* A file without a steward is of all who may see it. */
 bool care_is_mine(const struct ledger_call *call, const struct care_case *one);
 

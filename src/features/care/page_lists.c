@@ -6,6 +6,7 @@
 #include "core/i18n/msg/register.h"
 #include "core/pages/row.h"
 #include "core/store/internal.h"
+#include "features/care/outcome.h"
 #include "lib/db/rehearsal.h"
 
 /* Patrols stand with visits. */
@@ -55,19 +56,12 @@ void care_offer(struct ledger_call *call)
 static bool tag_entry(struct ledger_call *call, const struct care_case *one, enum care_way list,
                       struct outline_part *row)
 {
-    struct query *query = db_query(call->store->db,
-                                   "SELECT way, result FROM care_entry WHERE person = ?1"
-                                   " AND day = ?2 AND undone = '' AND result NOT IN" CARE_INTENTIONS
-                                   " ORDER BY at, turn",
-                                   "si", one->file.person.id, (int64_t)day_of_instant(call->now));
-    while (query_next(query)) {
-        int way = care_way_parse(query_text(query, 0));
-        int result = care_result_parse(query_text(query, 1));
-        if (way >= 0 && result >= 0 && list_of((enum care_way)way) == list) {
-            care_update_result(call, one, &way, &result);
-            bool is_well = care_result_is_contact(result) || result == CARE_OPEN;
-            row->tag = care_result_words(call, (enum care_way)way, (enum care_result)result);
-            row->tone = is_well ? OUTLINE_GOOD : OUTLINE_CAUTION;
+    for (enum care_way way = 0; way < CARE_WAY_COUNT; way++) {
+        struct care_outcome outcome =
+            list_of(way) == list ? care_find_outcome(call, one, way) : (struct care_outcome){};
+        if (outcome.words != NULL) {
+            row->tag = outcome.words;
+            row->tone = outcome.is_well ? OUTLINE_GOOD : OUTLINE_CAUTION;
         }
     }
     return row->tag != NULL;
@@ -302,14 +296,13 @@ static struct outline_part say_when(struct ledger_call *call, const struct care_
     return (struct outline_part){.label = care_day_words(call, due->day)};
 }
 
-static bool has_entry_today(struct ledger_call *call, const struct care_case *one,
-                            enum care_way way)
+static struct outline_part say_done(struct ledger_call *call, const struct care_case *one,
+                                    enum care_way way)
 {
-    return db_int(call->store->db, 0,
-                  "SELECT 1 FROM care_entry WHERE person = ?1 AND day = ?2 AND way = ?3"
-                  " AND undone = '' AND result NOT IN" CARE_INTENTIONS " LIMIT 1",
-                  "sis", one->file.person.id, (int64_t)day_of_instant(call->now),
-                  care_way_word(way)) != 0;
+    struct care_outcome outcome = care_find_outcome(call, one, way);
+    return outcome.is_absence
+               ? (struct outline_part){.tag = outcome.words, .tone = OUTLINE_CAUTION}
+               : (struct outline_part){.tag = LT(call, MSG_CARE_IS_NOTED), .tone = OUTLINE_GOOD};
 }
 
 /* `due` is NULL if it was done today. */
@@ -322,14 +315,14 @@ static void put_task(struct ledger_call *call, struct care_case *one, enum care_
                                    : text_word(call->lang, "care_way", word);
     struct outline_part row = {.id = LP(call, "%s.%d", word, one->file.person.number),
                                .go = LP(call, "%s/%s", care_path(call, "enter", one), word)};
-    struct outline_part when = {.tag = LT(call, MSG_CARE_IS_NOTED), .tone = OUTLINE_GOOD};
     if (one->label == NULL) {
         care_case_open(call, one);
     }
     if (way == CARE_BY_CALL && one->details != NULL) {
         how = LP(call, "%s %s", how, text_phone(call->arena, one->details->phone));
     }
-    care_table_add(call, one, row, due != NULL ? say_when(call, one, due) : when, how);
+    care_table_add(call, one, row,
+                   due != NULL ? say_when(call, one, due) : say_done(call, one, way), how);
     care_table_add_actions(call, one, row.id, next != NULL ? way : CARE_BY_VISIT,
                            due != NULL && due->day <= day_of_instant(call->now));
     if (list_of(way) == CARE_BY_VISIT) {
@@ -342,7 +335,7 @@ static bool has_task(struct ledger_call *call, const struct care_case *one,
 {
     return days > 0 && is_in_scope(call, one, scope, way) &&
            (due_within(call, one, way, days) != NULL ||
-            (days == 1 && !is_sought(one) && has_entry_today(call, one, way)));
+            (days == 1 && !is_sought(one) && care_find_outcome(call, one, way).words != NULL));
 }
 
 static void rehearse_tasks(struct ledger_call *call, struct care_cases cases,

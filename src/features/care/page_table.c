@@ -9,6 +9,7 @@
 #include "core/i18n/msg/requests.h"
 #include "core/pages/row.h"
 #include "core/store/internal.h"
+#include "features/care/outcome.h"
 #include "features/residents/details.h"
 
 enum { NAME_COLUMN = 1, FOUND_MOST = 60 };
@@ -29,7 +30,8 @@ static const char *shorten(struct ledger_call *call, const char *text)
 }
 
 /* The last entry. If it has no notes, those of the last visit follow with their day, so that a
- * daily call does not hide them. If it reached nobody, the day of the last contact follows. */
+ * daily call does not hide them. If it reached nobody, the day of the last contact follows, and
+ * an absence that explains this takes its place. */
 static struct outline_part read_last(struct ledger_call *call, const struct care_case *one)
 {
     struct outline_part value = {.kind = OUTLINE_VALUE, .is_personal = true};
@@ -58,6 +60,9 @@ static struct outline_part read_last(struct ledger_call *call, const struct care
                                                      .says = care_says_parse(query_text(query, 5)),
                                                      .trip = {(day_number)query_int(query, 6),
                                                               (day_number)query_int(query, 4)}}));
+            if (care_absence_explains(&one->standing, result)) {
+                value.label = care_say_absence(call, &one->standing);
+            }
             value.line = notes;
             is_contact = care_result_is_contact(result);
             is_announcement = result == CARE_PLANNED;

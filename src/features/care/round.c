@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/care.h"
 #include "core/store/internal.h"
+#include "features/care/outcome.h"
 #include "features/care/page.h"
 
 /* A stop before any name is decrypted. */
@@ -48,29 +49,6 @@ static void add(struct ledger_call *call, struct candidates *list, struct care_c
     }
     list->all[list->n] = (struct candidate){resident, stop, list->n};
     list->n++;
-}
-
-/* Fills in today's last entry that was made in this way. False: there is none. */
-static bool find_entry(struct ledger_call *call, const struct care_case *resident,
-                       struct care_stop *stop)
-{
-    int result = -1;
-    struct query *query = db_query(
-        call->store->db,
-        "SELECT result FROM care_entry WHERE person = ?1 AND day = ?2 AND way = ?3 AND undone = ''"
-        " AND result NOT IN" CARE_INTENTIONS " ORDER BY at, turn",
-        "sis", resident->file.person.id, (int64_t)day_of_instant(call->now),
-        care_way_word(stop->way));
-    while (query_next(query)) {
-        result = care_result_parse(query_text(query, 0));
-    }
-    if (result >= 0) {
-        int way = (int)stop->way;
-        care_update_result(call, resident, &way, &result);
-        stop->what = care_result_words(call, (enum care_way)way, (enum care_result)result);
-        stop->is_well = care_result_is_contact(result) || result == CARE_OPEN;
-    }
-    return result >= 0;
 }
 
 /* A failed visit, or the question about a hospital, takes the place of the visit that is due. */
@@ -116,7 +94,12 @@ static void add_stops(struct ledger_call *call, struct candidates *list, struct 
             stop.due_at = has_hour ? resident->owed[way].due_at : instant_of_day(due->day, 0);
             stop.what = text_in(due->kind->name, call->lang);
             add(call, list, resident, stop);
-        } else if (find_entry(call, resident, &stop)) {
+            continue;
+        }
+        struct care_outcome outcome = care_find_outcome(call, resident, way);
+        if (outcome.words != NULL) {
+            stop.what = outcome.words;
+            stop.is_well = outcome.is_well;
             add(call, list, resident, stop);
         }
     }

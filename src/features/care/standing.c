@@ -110,7 +110,8 @@ static int64_t find_absence_start(struct store *store, const char *person, int64
                   seen_on - CARE_EVACUATED_DAYS);
 }
 
-/* What came before the last visit that found them at home has no bearing. Without a recent one, a
+/* What came before the last visit that found them at home has no bearing, unless the visit was
+ * noted on a later day, until which an absence stayed on the record. Without a recent one, a
  * failed visit or a stay in hospital must not be forgotten merely because it is old. */
 static int64_t find_first_day(struct store *store, const struct person *person, day_number today,
                               day_number last)
@@ -118,16 +119,17 @@ static int64_t find_first_day(struct store *store, const struct person *person, 
     day_number reach = today - CARE_REACH_DAYS;
     struct query *visit =
         db_query(store->db,
-                 "SELECT day, says FROM care_entry WHERE person = ?1 AND day > ?2 AND day <= ?3"
+                 "SELECT day, says, at FROM care_entry WHERE person = ?1 AND day > ?2 AND day <= ?3"
                  " AND way = 'visit' AND result = 'seen' AND undone = '' ORDER BY day DESC LIMIT 1",
                  "sii", person->id, (int64_t)reach, (int64_t)last);
     if (query_next(visit)) {
         int64_t seen_on = query_int(visit, 0);
         bool is_home =
             care_find_told_state(CARE_SEEN, care_says_parse(query_text(visit, 1))) == PERSON_HERE;
+        bool is_late = day_of_instant(query_int(visit, 2)) > seen_on;
         query_end(visit);
         if (is_home || person->state != PERSON_IN_HOSPITAL) {
-            return is_home ? seen_on : find_absence_start(store, person->id, seen_on);
+            return is_home && !is_late ? seen_on : find_absence_start(store, person->id, seen_on);
         }
     }
     if (person->state == PERSON_IN_HOSPITAL) {
@@ -235,9 +237,9 @@ static void read_entries(struct store *store, const struct person *person, insta
     }
 }
 
-static bool is_missed(const struct care_due *due, instant now)
+static bool is_missed(const struct tally *tally, const struct care_due *due, instant now)
 {
-    return due != NULL && now >= missed_at(due);
+    return due != NULL && now >= missed_at(tally, due);
 }
 
 /* When the hub found a sign of life overdue, if nobody has learnt since then how they are; or 0.
@@ -307,7 +309,7 @@ static day_number find_unkept(const struct tally *tally, day_number today)
     for (size_t i = 0; standing->stay.since == 0 && i < standing->dues_len; i++) {
         const struct care_due *due = &standing->dues[i];
         bool is_curtain = due->kind->way == CARE_BY_CURTAIN;
-        day_number day = is_curtain ? later_day(day_of_instant(missed_at(due)), home_on + 1)
+        day_number day = is_curtain ? later_day(day_of_instant(missed_at(tally, due)), home_on + 1)
                                     : later_day(due->day, home_on);
         bool is_unkept = is_curtain ? today > day
                                     : due->kind->way != CARE_BY_CALL && standing->failed_on == 0 &&
@@ -425,7 +427,7 @@ static void stand_under(struct store *store, const struct care_file *stored,
     const bool holds[CARE_ALERT_COUNT] = {
         [CARE_STILL_SHUT] = tally.shut >= SHUT_LOOKS,
         [CARE_NO_REPLY] = tally.has_no_reply,
-        [CARE_NOT_CALLED] = (is_missed(call, now) || is_unconfirmed) && !tally.has_no_reply,
+        [CARE_NOT_CALLED] = (is_missed(&tally, call, now) || is_unconfirmed) && !tally.has_no_reply,
         [CARE_NO_SIGN] = lacks_sign && now >= out->watched_from,
         [CARE_NOT_REACHED] = out->rings_at != 0 && now >= out->rings_at};
     for (enum care_alert cause = CARE_ALERT_COUNT - 1; cause != CARE_CALM; cause--) {
@@ -436,7 +438,7 @@ static void stand_under(struct store *store, const struct care_file *stored,
     find_taking(store, &tally, now);
     out->is_unseen =
         out->alert == CARE_CALM &&
-        (is_missed(curtain, now) || (curtain != NULL && tally.unseen_on >= curtain->day));
+        (is_missed(&tally, curtain, now) || (curtain != NULL && tally.unseen_on >= curtain->day));
     out->failed_on = is_home ? tally.failed_on : 0;
     out->unkept_on = find_unkept(&tally, day_of_instant(now));
 }

@@ -94,7 +94,8 @@ static void count_news(struct tally *tally, const struct entry *entry)
                          .seen_on = tally->seen_on,
                          .trip = tally->trip,
                          .is_stay_unsent = tally->is_stay_unsent,
-                         .silent_at = tally->silent_at};
+                         .silent_at = tally->silent_at,
+                         .excused_until = tally->excused_until};
     if (entry->result == CARE_SEEN) {
         next.seen_on = entry->day;
     } else if (entry->result == CARE_PHONED) {
@@ -146,7 +147,7 @@ bool care_tally_has_knock(const struct tally *tally)
     instant limit = care_tally_find_limit(tally);
     return tally->is_knock_in_alert ||
            is_after(knock, limit != 0     ? limit
-                           : call != NULL ? missed_at(call)
+                           : call != NULL ? missed_at(tally, call)
                                           : 0) ||
            is_after(knock, tally->silent_at) || is_after(knock, tally->rings_at);
 }
@@ -254,6 +255,20 @@ static bool settles_trip(const struct tally *tally, const struct entry *entry)
             entry->back_on >= least(tally->trip.leaves_on + 1, tally->trip.back_on));
 }
 
+/* No list had her calls and curtain until staff noted her return, or until she was due back. */
+static void excuse_late_return(struct tally *tally, const struct entry *entry)
+{
+    bool is_return = entry->says == CARE_SAYS_HOME || entry->result == CARE_HOME ||
+                     (entry->says == CARE_SAYS_AWAY && is_absent(tally, entry->day));
+    instant until = entry->at, resumed_at = instant_of_day(tally->rests_until, 0) - 1;
+    if (tally->away_on != 0 && tally->stay.since == 0 && resumed_at < until) {
+        until = resumed_at;
+    }
+    if (is_return && entry->day < day_of_instant(entry->at) && until > tally->excused_until) {
+        tally->excused_until = until;
+    }
+}
+
 void care_tally_count(struct tally *tally, const struct entry *entry)
 {
     bool is_contact = care_result_is_contact((int)entry->result);
@@ -264,6 +279,7 @@ void care_tally_count(struct tally *tally, const struct entry *entry)
         tally->trip = (struct care_trip){entry->leaves_on, entry->back_on};
         return;
     }
+    excuse_late_return(tally, entry);
     if (settles_trip(tally, entry)) {
         tally->trip = (struct care_trip){0, 0};
     }

@@ -33,6 +33,8 @@ struct tally {
     instant silent_at, rings_at, taken_at;
     instant task_from; /* the last taking, even after its result */
     char taker[CONTENT_ID_SIZE];
+    /* Until then staff took her to be absent, although a late entry has her back earlier. */
+    instant excused_until;
 };
 
 static inline int32_t least(int32_t a, int32_t b)
@@ -58,10 +60,13 @@ static inline struct care_stay begin_stay(day_number day, instant at)
     return (struct care_stay){.since = day, .told_on = day, .told_at = at};
 }
 
-/* Nothing is missed on the day on which the care was agreed. */
-static inline instant missed_at(const struct care_due *due)
+/* Nothing is missed on the day on which the care was agreed, or before it was on a list. */
+static inline instant missed_at(const struct tally *tally, const struct care_due *due)
 {
-    return instant_of_day(later_day(due->day, due->since + 1), due->kind->until_s);
+    int32_t hour_s = due->kind->until_s;
+    day_number listed_on =
+        tally->excused_until != 0 ? day_of_instant(tally->excused_until - hour_s) + 1 : 0;
+    return instant_of_day(later_day(later_day(due->day, due->since + 1), listed_on), hour_s);
 }
 
 void care_tally_count(struct tally *tally, const struct entry *entry);

@@ -1,4 +1,5 @@
 /* Absences and stays in hospital beside daily watches, late entries and many stewards. */
+#include "features/care/round.h"
 #include "features/escalation/care_alert.h"
 #include "features/escalation/care_scene.h"
 
@@ -60,6 +61,98 @@ static void test_a_late_entry_does_not_overrule_the_register(void)
     stop(&scene);
 }
 
+/* The calls are due by 10:00. On day 3 staff learn that she came home on day 1. */
+static void test_a_late_return_makes_todays_call_due(const char *left, const char *button, int hour)
+{
+    struct scene scene;
+    start(&scene);
+    add_elder(&scene, "ring");
+    if (str_equal(left, "away")) {
+        go_away(&scene, 5);
+    } else if (str_equal(left, "hospital")) {
+        enter(&scene, "visit", "hospital");
+    } else {
+        tell_register(&scene, left);
+    }
+    (void)leap(&scene, 3, hour);
+    enter_late(&scene, 2, button);
+    struct care_standing standing = stand(&scene);
+    CHECK_INT(standing.place, CARE_AT_HOME);
+    CHECK_INT(standing.alert, CARE_CALM);
+    CHECK(standing.dues[0].day <= day_of_instant(now(&scene)));
+    CHECK(says(browse(&scene, &scene.stage.liu, "care/day/mine"), "call.1.phoned"));
+    int rings_on = hour < 10 ? 3 : 4;
+    CHECK(strstr(leap(&scene, rings_on, 9), "care.raised") == NULL);
+    CHECK(strstr(leap(&scene, rings_on, 11), "care.raised") != NULL);
+    stop(&scene);
+}
+
+/* Her calls resumed on day 3, so staff knew of the call that they then missed. */
+static void test_a_late_return_ends_no_alert_of_a_call_that_was_listed(void)
+{
+    struct scene scene;
+    start(&scene);
+    add_elder(&scene, "ring");
+    go_away(&scene, 2);
+    (void)leap(&scene, 3, 11);
+    CHECK_INT(stand(&scene).alert, CARE_NOT_CALLED);
+    enter_late(&scene, 2, "result.seen");
+    CHECK_INT(stand(&scene).alert, CARE_NOT_CALLED);
+    stop(&scene);
+}
+
+/* Counts the resident's rows. Each must say where she is, and none that she was not reached. */
+static int count_rows(struct ledger_page page, const char *where)
+{
+    int n = 0;
+    for (size_t i = 0; i < page.outline.n; i++) {
+        const struct outline_part *part = &page.outline.parts[i];
+        n += part->kind == OUTLINE_ROW && part->is_personal;
+    }
+    CHECK(n == 0 || says(page, where));
+    CHECK(!says(page, "No answer") && !says(page, "Not in"));
+    return n;
+}
+
+enum word { BY_CALL, BY_VISIT, OF_YESTERDAY, BY_REGISTER, AS_AWAY, WORDS };
+
+/* Today she has not answered her call, and perhaps the door. Then staff learn why. */
+static void test_the_lists_say_once_where_she_is(enum word word, bool has_knocked)
+{
+    struct scene scene;
+    const struct clerk *liu = &scene.stage.liu;
+    const char *where = word == AS_AWAY ? "Away" : "In hospital";
+    start(&scene);
+    add_elder(&scene, "ring");
+    submit(&scene, OP_CARE_BEGIN, json_pack("{ss ss}", "person", scene.person, "care", "week"),
+           NULL);
+    (void)leap(&scene, 1, 9);
+    enter(&scene, "call", "unanswered");
+    if (has_knocked) {
+        enter(&scene, "visit", "no_answer");
+    }
+    stage_pass(&scene.stage, MINUTE_S);
+    if (word == BY_REGISTER) {
+        tell_register(&scene, "in_hospital");
+    } else if (word == AS_AWAY) {
+        go_away(&scene, 3);
+    } else if (word == BY_CALL) {
+        enter(&scene, "call", "hospital");
+    } else {
+        enter_late(&scene, word == OF_YESTERDAY, "result.hospital");
+    }
+    CHECK_INT(stand(&scene).alert, CARE_CALM);
+    CHECK_INT(count_rows(browse(&scene, liu, "care/day/mine"), where), 1);
+    CHECK_INT(count_rows(open_path(&scene, &liu->member, "care/day/mine/call"), where), 1);
+    CHECK_INT(count_rows(open_path(&scene, &liu->member, "care/day/mine/visit"), where), 0);
+    struct ledger_asker asker = ask_as(&scene, &liu->member);
+    struct access_shown shown = {};
+    struct care_round round = care_round_list(&asker, 5, &shown, &scene.arena);
+    CHECK_INT((int)round.n, 1);
+    CHECK_STR(round.n > 0 ? round.stops[0].what : "", where);
+    stop(&scene);
+}
+
 static void test_pages_say_what_an_entry_would_end(void)
 {
     struct scene scene;
@@ -104,6 +197,17 @@ int main(void)
     test_nothing_is_missed_in_hospital("ring", true);
     test_nothing_is_missed_in_hospital("blue", false);
     test_a_late_entry_does_not_overrule_the_register();
+    for (int hour = 8; hour <= 15; hour += 7) {
+        test_a_late_return_makes_todays_call_due("hospital", "result.home", hour);
+        test_a_late_return_makes_todays_call_due("hospital", "result.seen", hour);
+        test_a_late_return_makes_todays_call_due("in_hospital", "result.phoned", hour);
+        test_a_late_return_makes_todays_call_due("away", "result.seen", hour);
+    }
+    test_a_late_return_ends_no_alert_of_a_call_that_was_listed();
+    for (enum word word = 0; word < WORDS; word++) {
+        test_the_lists_say_once_where_she_is(word, false);
+        test_the_lists_say_once_where_she_is(word, true);
+    }
     test_pages_say_what_an_entry_would_end();
     test_every_steward_with_an_alert_is_called();
     return check_done();
