@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "core/staff/member.h"
 #include "core/store/internal.h"
 #include "features/care/standing.h"
 #include "features/care/task.h"
@@ -139,6 +140,41 @@ size_t care_alert_list_stewards(struct store *store, const char *station, struct
     return n;
 }
 
+/* A taker who has knocked in vain needs the phone to reach the family, until that time is over. */
+static bool is_taker_overdue(struct store *store, const struct care_file *file,
+                             const struct care_standing *standing, instant now)
+{
+    struct member taker;
+    bool is_door_overdue = standing->knocked_at != 0 &&
+                           now >= standing->knocked_at + CARE_DOOR_MINUTES * (instant)MINUTE_S;
+    return (standing->is_dropped || is_door_overdue) &&
+           member_find(store, standing->taker, &taker) &&
+           care_works_at(&taker, file->person.station);
+}
+
+/* Writes at most one member for each alert, and returns their number. */
+static size_t list_overdue_takers(struct store *store, const char *station, instant now,
+                                  struct arena *arena, const char **out)
+{
+    size_t n = 0;
+    struct query *query = db_query(store->db,
+                                   "SELECT person FROM care_alert WHERE station = ?1 AND taker = ''"
+                                   " AND (is_dropped <> 0 OR knocked_at <> 0) ORDER BY person",
+                                   "s", station);
+    while (query_next(query)) {
+        struct care_file file;
+        struct care_standing standing;
+        if (!care_file_find(store, query_text(query, 0), &file)) {
+            continue;
+        }
+        care_stand(store, &file, now, &standing);
+        if (is_taker_overdue(store, &file, &standing, now)) {
+            out[n++] = arena_strdup(arena, standing.taker);
+        }
+    }
+    return n;
+}
+
 size_t care_alert_list_callers(struct store *store, const char *station, instant now,
                                struct arena *arena, const char ***out)
 {
@@ -151,7 +187,7 @@ size_t care_alert_list_callers(struct store *store, const char *station, instant
         "SELECT a.person, r.kind FROM care_alert a JOIN care_rhythm r ON r.person = a.person"
         " WHERE a.station = ?1 AND a.taker = '' ORDER BY a.person, r.kind",
         "s", station);
-    *out = arena_array(arena, most + 1, sizeof **out);
+    *out = arena_array(arena, 2 * most + 1, sizeof **out);
     while (n < most && query_next(query)) {
         struct care_file file;
         const struct care_kind *kind = care_find_kind(plan, query_text(query, 1));
@@ -165,5 +201,20 @@ size_t care_alert_list_callers(struct store *store, const char *station, instant
         }
     }
     query_end(query);
-    return n;
+    return n + list_overdue_takers(store, station, now, arena, *out + n);
+}
+
+/* An open curtain and a change in the register are news as well. */
+int64_t care_alert_count_mistakes(struct store *store, const char *station, instant now)
+{
+    return db_int(
+        store->db, 0,
+        "SELECT count(DISTINCT f.person) FROM care_file f JOIN resident p ON p.id = f.person"
+        " JOIN care_event u ON u.person = f.person JOIN care_entry e ON e.id = u.ref"
+        " WHERE f.station = ?1 AND f.closed_at = 0 AND u.kind = 'care_undo' AND u.at > ?2"
+        " AND e.result IN('unanswered', 'shut', 'unreached') AND e.undone <> ''"
+        " AND p.state_at <= e.at AND NOT EXISTS (SELECT 1 FROM care_entry n"
+        "  WHERE n.person = f.person AND n.day >= e.day AND n.undone = ''"
+        "  AND (n.result = 'open' OR n.result IN" CARE_NEWS_RESULTS "))",
+        "si", station, now - DAY_S);
 }

@@ -28,8 +28,12 @@ bool care_alert_covers_report(struct store *store, const char *ticket, bool has_
 /* The members who are paired with the residents whose alert is not taken, in the arena. */
 size_t care_alert_list_stewards(struct store *store, const char *station, struct arena *arena,
                                 const char ***out);
-/* The other members who owe those residents' calls today. */
+/* The other members who owe those residents' calls today, or whose time for a result has run out.
+ */
 size_t care_alert_list_callers(struct store *store, const char *station, instant now,
                                struct arena *arena, const char ***out);
+/* Counts the residents who have not been reached since a failed attempt that staff have withdrawn
+ * within the last day. Their alerts have ended without news of them. */
+int64_t care_alert_count_mistakes(struct store *store, const char *station, instant now);
 
 #endif

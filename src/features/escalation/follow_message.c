@@ -15,6 +15,7 @@
 #include "core/staff/member.h"
 #include "features/emergency/alarm.h"
 #include "features/emergency/press.h"
+#include "features/escalation/care_alert.h"
 #include "features/escalation/job_standing.h"
 #include "features/escalation/request_gist.h"
 #include "lib/messaging/variable.h"
@@ -137,6 +138,10 @@ const char *follow_message_question_variables(const struct message_context *cont
 static const char *say_state(const struct message_context *context, const struct incident *incident)
 {
     struct member member;
+    if (incident->state == INCIDENT_CLOSED && str_equal(incident->topic, INCIDENT_CARE) &&
+        care_alert_count_mistakes(context->store, context->station, context->now) > 0) {
+        return text_get(LANG_ZH, MSG_CARE_MISTAKEN_STATE);
+    }
     if (incident->state == INCIDENT_CLOSED) {
         return text_get(LANG_ZH, message_count_alike(context, incident) > 0
                                      ? MSG_FOLLOW_STATE_ONE_CLOSED

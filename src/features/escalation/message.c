@@ -18,6 +18,7 @@
 #include "features/emergency/cry.h"
 #include "features/emergency/pages.h"
 #include "features/emergency/press.h"
+#include "features/escalation/care_alert.h"
 #include "features/escalation/job_standing.h"
 #include "features/escalation/on_duty.h"
 #include "features/escalation/reach.h"
@@ -257,6 +258,13 @@ static const char *say_round(const struct message_context *context, const struct
     return append(context, text, "\n", SAY(context, find_advice(context, incident)));
 }
 
+static const char *say_care_end(const struct message_context *context)
+{
+    int64_t mistakes = care_alert_count_mistakes(context->store, context->station, context->now);
+    return mistakes > 0 ? FILL(context, MSG_CARE_MISTAKEN, text_number(context->arena, mistakes))
+                        : SAY(context, MSG_ESCALATION_CARE_OVER);
+}
+
 static const char *say_outcome(const struct message_context *context,
                                const struct incident *incident, const struct message_round *round)
 {
@@ -264,7 +272,7 @@ static const char *say_outcome(const struct message_context *context,
     bool is_alarm = str_equal(incident->topic, REACH_ALARM);
     if (str_equal(incident->topic, INCIDENT_CARE)) {
         return incident->state == INCIDENT_CLOSED
-                   ? SAY(context, MSG_ESCALATION_CARE_OVER)
+                   ? say_care_end(context)
                    : FILL(context, MSG_CARE_PAUSED,
                           member_find(context->store, incident->staff, &member)
                               ? member.name

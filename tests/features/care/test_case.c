@@ -424,6 +424,51 @@ static void test_a_greeter_undoes_her_result(struct play *play)
     expect_event(play, 0, "care.raised");
 }
 
+static void test_a_withdrawn_mistake_is_no_news(struct play *play)
+{
+    struct stage *stage = &play->scene.stage;
+    static const enum opening mistakes[] = {NO_REPLY, CURTAIN, RESPONSE};
+    for (size_t i = 0; i < LEN(mistakes); i++) {
+        open_case(play, mistakes[i]);
+        stage_clear(stage);
+        press_as(play, STEWARD, "undo.1");
+        expect_event(play, 0, "care.closed");
+        CHECK(stage_has_said(stage, "有 1 位居民的情况记错了") &&
+              !stage_has_said(stage, "都有消息了"));
+
+        /* Once she has been reached, the end of another alert does not speak of her. */
+        press_as(play, STEWARD, "result.seen");
+        const char *reached = play->scene.person;
+        add_elder(&play->scene, "ring");
+        enter(&play->scene, "call", "unanswered");
+        expect_event(play, 0, "care.raised");
+        stage_clear(stage);
+        press_as(play, STEWARD, "result.seen");
+        expect_event(play, 0, "care.closed");
+        CHECK(stage_has_said(stage, "都有消息了") && !stage_has_said(stage, "记错了"));
+        submit(&play->scene, OP_CARE_CLOSE, json_pack("{ss}", "person", reached), NULL);
+        submit(&play->scene, OP_CARE_CLOSE, json_pack("{ss}", "person", play->scene.person), NULL);
+    }
+}
+
+#define GREETER_MOBILE "13800000005"
+
+static void test_a_taker_is_rung_when_his_time_runs_out(struct play *play)
+{
+    stage_set_phone(&play->scene.stage, "he", GREETER_MOBILE);
+    open_case(play, NO_REPLY);
+    take(play, GREETER);
+    expect_event(play, CARE_TAKEN_MINUTES - 1, "");
+    expect_event(play, 1, "call " GREETER_MOBILE);
+
+    /* After his knock he needs his phone to reach the family, until it is time for the police. */
+    take(play, GREETER);
+    press_as(play, GREETER, "result.no_answer");
+    stage_pass(&play->scene.stage, (CARE_DOOR_MINUTES - 1) * MINUTE_S);
+    CHECK(strstr(stage_take_routes(&play->scene.stage), "call " GREETER_MOBILE) == NULL);
+    expect_event(play, 1, "call " GREETER_MOBILE);
+}
+
 static void test_a_whistle_and_its_case_are_taken_together(struct play *play)
 {
     struct scene *scene = &play->scene;
@@ -632,6 +677,8 @@ int main(int argc, char **argv)
         test_many_doors_leave_texts_for_the_rest_of_the_day,
         test_a_taking_outlasts_a_building_heads_knock,
         test_a_greeter_undoes_her_result,
+        test_a_withdrawn_mistake_is_no_news,
+        test_a_taker_is_rung_when_his_time_runs_out,
         test_a_whistle_and_its_case_are_taken_together,
         test_a_whistle_follows_undone_and_restored_takings,
         test_an_undo_leaves_a_whistle_that_was_taken_before,

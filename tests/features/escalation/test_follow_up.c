@@ -457,6 +457,29 @@ static void test_she_is_away_until_tomorrow(void)
     stage_stop(&stage);
 }
 
+static void test_a_mistake_is_no_all_clear(void)
+{
+    struct stage stage;
+    struct arena arena = {};
+    char person[PERSON_ID_SIZE], undo[ALARM_ID_SIZE];
+    start(&stage);
+    stage_add_resident(&stage, person);
+    stage_enter_care(&stage, person, "call", "unanswered");
+    stage_sync(&stage);
+    stage_clear(&stage);
+    struct query *entry =
+        db_query(store_db(stage.world.hub.store), "SELECT id FROM care_entry", "");
+    CHECK(query_next(entry));
+    const char *body = arena_printf(&arena, "{'by':'liu','person':'%s','op':'%s','keeps':1}",
+                                    person, query_text(entry, 0));
+    query_end(entry);
+    stage_make(&stage, &stage.liu, OP_CARE_UNDO, body, undo);
+    stage_sync(&stage);
+    CHECK(stage_has_said(&stage, "state=记错了待联系"));
+    arena_fini(&arena);
+    stage_stop(&stage);
+}
+
 static void test_only_a_phone_that_rang_gets_the_all_clear(void)
 {
     for (int has_rung = 0; has_rung <= 1; has_rung++) {
@@ -492,6 +515,7 @@ int main(void)
     test_the_door_has_its_own_templates();
     test_another_alert_does_not_wait_for_that_door();
     test_she_is_away_until_tomorrow();
+    test_a_mistake_is_no_all_clear();
     test_only_a_phone_that_rang_gets_the_all_clear();
     return check_done();
 }
