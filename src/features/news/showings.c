@@ -121,8 +121,12 @@ static void begin_booking(struct application *a)
     if (is_late(a)) {
         const struct verdict *given = a->context->recorded;
         bool is_final = given != NULL && given->code != VERDICT_PROVISIONAL;
-        read.state = is_final ? read.state : TERMS_NOTED;
-        read.comes_at = !read.has_turns ? read.comes_at : is_final ? given->turn_at : 0;
+        if (!is_final) {
+            read.state = TERMS_NOTED;
+        }
+        if (read.has_turns) {
+            read.comes_at = is_final ? given->turn_at : 0;
+        }
     }
     if (truth.place[0] == '\0') {
         terms_set_place(&truth, read.place);

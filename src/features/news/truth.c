@@ -8,6 +8,7 @@
 #include "core/store/internal.h"
 #include "core/store/records/query.h"
 #include "features/booking/change.h"
+#include "lib/db/columns.h"
 
 /* Copies the session's location into `terms`, but only for a new booking or after the session was
  * relocated. Otherwise staff who merely fill in or clear the location's text would cause residents
@@ -22,34 +23,50 @@ static void read_place(struct store *store, const char *session, bool is_relocat
     }
 }
 
+#define TRUTH_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(TRUTH_COLUMN_STATUS, BOOKING_SHOWN_WORD)                                                 \
+    NEXT(TRUTH_COLUMN_IS_CUT_SHORT, BOOKING_IS_CUT_SHORT)                                          \
+    NEXT(TRUTH_COLUMN_SESSION, "b.session")                                                        \
+    NEXT(TRUTH_COLUMN_STARTS_AT, "b.starts_at")                                                    \
+    NEXT(TRUTH_COLUMN_ENDS_AT, "b.ends_at")                                                        \
+    NEXT(TRUTH_COLUMN_TURN_S, "b.turn_s")                                                          \
+    NEXT(TRUTH_COLUMN_SEATS, "b.seats")                                                            \
+    NEXT(TRUTH_COLUMN_LAST_EVENT, BOOKING_LAST_EVENT)
+enum { COLUMNS_NUMBERED(TRUTH_COLUMNS) };
+
 bool truth_read_booking(struct store *store, const char *ticket, struct ticket_terms *terms)
 {
     struct query *row = db_query(
-        store->db,
-        "SELECT " BOOKING_SHOWN_WORD ", " BOOKING_IS_CUT_SHORT ", b.session, b.starts_at,"
-        " b.ends_at, b.turn_s, b.seats, " BOOKING_LAST_EVENT " FROM booking b WHERE b.ticket = ?1",
-        "s", ticket);
+        store->db, "SELECT " COLUMNS_SQL(TRUTH_COLUMNS) " FROM booking b WHERE b.ticket = ?1", "s",
+        ticket);
     if (!query_next(row)) {
         return false;
     }
-    enum booking_status status = booking_status_of(query_text(row, 0));
-    bool is_off = status == BOOKING_STATUS_CALLED_OFF || query_int(row, 1) != 0;
+    enum booking_status status = booking_status_of(query_text(row, TRUTH_COLUMN_STATUS));
+    bool is_off =
+        status == BOOKING_STATUS_CALLED_OFF || query_int(row, TRUTH_COLUMN_IS_CUT_SHORT) != 0;
     bool is_waiting = status == BOOKING_STATUS_WAITING;
-    struct booked_time booked = {query_text(row, 2), query_int(row, 3), query_int(row, 4),
-                                 .seats = (int32_t)query_int(row, 6)};
-    booked.turn_at =
-        query_int(row, 5) >= 0 && !is_waiting ? booked.starts_at + query_int(row, 5) : 0;
+    struct booked_time booked = {
+        query_text(row, TRUTH_COLUMN_SESSION), query_int(row, TRUTH_COLUMN_STARTS_AT),
+        query_int(row, TRUTH_COLUMN_ENDS_AT), .seats = (int32_t)query_int(row, TRUTH_COLUMN_SEATS)};
+    booked.turn_at = query_int(row, TRUTH_COLUMN_TURN_S) >= 0 && !is_waiting
+                         ? booked.starts_at + query_int(row, TRUTH_COLUMN_TURN_S)
+                         : 0;
     /* Update the booking's state, time and location, or fill them in if none are stored yet
      * (`starts_at` is 0). If the session was called off or the party did not come, the stored
      * values are kept. */
     if (terms->starts_at == 0 || (!is_off && status != BOOKING_STATUS_MISSED)) {
         read_place(store, booked.session,
-                   str_equal(query_text(row, 7), EVENT_RELOCATED) ||
+                   str_equal(query_text(row, TRUTH_COLUMN_LAST_EVENT), EVENT_RELOCATED) ||
                        (terms->off == TERMS_OFF && terms->place[0] != '\0'),
                    terms);
-        terms->state = is_waiting                                ? TERMS_WAITING
-                       : booking_is_cancelled(status) && !is_off ? TERMS_GONE
-                                                                 : TERMS_PLACE;
+        if (is_waiting) {
+            terms->state = TERMS_WAITING;
+        } else if (booking_is_cancelled(status) && !is_off) {
+            terms->state = TERMS_GONE;
+        } else {
+            terms->state = TERMS_PLACE;
+        }
         terms->starts_at = booked.starts_at;
         terms->ends_at = booked.ends_at;
         /* A party that has checked in keeps its time, even if the session is divided into time
@@ -69,10 +86,13 @@ static enum terms_state find_request_state(const struct request_status *status)
     if (status->state == REQUEST_WITHDRAWN || status->role == REQUEST_ROLE_FINDING) {
         return TERMS_GONE;
     }
-    return request_is_completed(status->state) ? TERMS_DONE
-           : status->state == REQUEST_REFUSED  ? TERMS_UNDONE
-           : status->passed == PASSED_FINISHED ? TERMS_FINISHED
-                                               : TERMS_OPEN;
+    if (request_is_completed(status->state)) {
+        return TERMS_DONE;
+    }
+    if (status->state == REQUEST_REFUSED) {
+        return TERMS_UNDONE;
+    }
+    return status->passed == PASSED_FINISHED ? TERMS_FINISHED : TERMS_OPEN;
 }
 
 bool truth_read_request(struct store *store, const char *ticket, struct ticket_terms *terms,

@@ -13,10 +13,7 @@ static const struct {
     enum msg problem, remedy;
     const char *codes;
 } causes[] = {
-#define CAUSE(name, codes)                                                                         \
-    {                                                                                              \
-        MSG_CHANNEL_PROBLEM_##name, MSG_CHANNEL_REMEDY_##name, codes                               \
-    }
+#define CAUSE(name, codes) {MSG_CHANNEL_PROBLEM_##name, MSG_CHANNEL_REMEDY_##name, codes}
     CAUSE(NETWORK, "no_host no_connection no_tls connection_lost timeout"),
     CAUSE(CERTIFICATE, "bad_certificate"),
     CAUSE(LIBRARY, "no_libcurl"),
@@ -117,10 +114,14 @@ bool advice_is_unconfirmed(const struct notification_entry *entry)
 
 const char *advice_say_outcome(enum lang lang, const struct notification_entry *entry)
 {
-    return advice_is_unconfirmed(entry) ? text_get(lang, MSG_CALL_TOLD_UNCONFIRMED)
-           : str_equal(entry->code, NOTIFICATION_ANSWERED) ? text_get(lang, MSG_CALL_TOLD_ANSWERED)
-           : str_equal(entry->code, NOTIFICATION_DELIVERED)
-               ? text_get(lang, MSG_CALL_TOLD_DELIVERED)
-           : notification_code_is_missed(entry->code) ? advice_for(lang, entry->code).problem
-                                                      : NULL;
+    if (advice_is_unconfirmed(entry)) {
+        return text_get(lang, MSG_CALL_TOLD_UNCONFIRMED);
+    }
+    if (str_equal(entry->code, NOTIFICATION_ANSWERED)) {
+        return text_get(lang, MSG_CALL_TOLD_ANSWERED);
+    }
+    if (str_equal(entry->code, NOTIFICATION_DELIVERED)) {
+        return text_get(lang, MSG_CALL_TOLD_DELIVERED);
+    }
+    return notification_code_is_missed(entry->code) ? advice_for(lang, entry->code).problem : NULL;
 }

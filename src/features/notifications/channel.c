@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "features/notifications/rows.h"
 #include "features/notifications/sealed.h"
+#include "lib/db/columns.h"
 
 enum { ACCOUNT_FIELDS = 10, TEMPLATE_ID_MAX = 63 };
 
@@ -38,18 +39,43 @@ bool channel_may_manage(const struct member *member, const char *station)
 /* ---- reading ---- */
 
 #define CANNOT_ASK(way)                                                                            \
-    " (SELECT count(*) FROM meta WHERE key = '" ROWS_META_CANNOT_ASK "' || c.id || '/" way "')"
-#define CHANNEL_COLUMNS                                                                                                 \
-    "SELECT c.id, c.station, c.added_by, c.kind, c.op, c.daily_cap, c.added_at,"                                        \
-    " coalesce(t.paused_until, v.paused_until),"                                                                        \
-    " coalesce(t.alarms_paused_until, v.alarms_paused_until),"                                                          \
-    " t.sent_at, t.failing_since, t.failures, t.outcome, t.code,"                                                       \
-    " v.sent_at, v.failing_since, v.failures, v.outcome, v.code, c.limits, c.party," CANNOT_ASK("text") "," CANNOT_ASK( \
-        "call") " FROM channel c"                                                                                       \
-                " LEFT JOIN channel_health t ON t.channel = c.id AND t.has_broken_calls = 0"                            \
-                " LEFT JOIN channel_health v ON v.has_broken_calls = 1 AND v.channel " ROWS_HEALTH_OF(                  \
-                    "c.id")
-enum { AT_TEXTS = 9, AT_CALLS = 14, AT_LIMITS = 19, AT_PARTY = 20, AT_CANNOT_ASK = 21 };
+    "(SELECT count(*) FROM meta WHERE key = '" ROWS_META_CANNOT_ASK "' || c.id || '/" way "')"
+
+/* read_health relies on the order of the five columns from each SENT_AT to its CODE. */
+#define CHANNEL_COLUMNS(FIRST, NEXT)                                                               \
+    FIRST(CHANNEL_COLUMN_ID, "c.id")                                                               \
+    NEXT(CHANNEL_COLUMN_STATION, "c.station")                                                      \
+    NEXT(CHANNEL_COLUMN_ADDED_BY, "c.added_by")                                                    \
+    NEXT(CHANNEL_COLUMN_KIND, "c.kind")                                                            \
+    NEXT(CHANNEL_COLUMN_OP, "c.op")                                                                \
+    NEXT(CHANNEL_COLUMN_DAILY_CAP, "c.daily_cap")                                                  \
+    NEXT(CHANNEL_COLUMN_ADDED_AT, "c.added_at")                                                    \
+    NEXT(CHANNEL_COLUMN_PAUSED_UNTIL, "coalesce(t.paused_until, v.paused_until)")                  \
+    NEXT(CHANNEL_COLUMN_ALARMS_PAUSED_UNTIL,                                                       \
+         "coalesce(t.alarms_paused_until, v.alarms_paused_until)")                                 \
+    NEXT(CHANNEL_COLUMN_TEXT_SENT_AT, "t.sent_at")                                                 \
+    NEXT(CHANNEL_COLUMN_TEXT_FAILING_SINCE, "t.failing_since")                                     \
+    NEXT(CHANNEL_COLUMN_TEXT_FAILURES, "t.failures")                                               \
+    NEXT(CHANNEL_COLUMN_TEXT_OUTCOME, "t.outcome")                                                 \
+    NEXT(CHANNEL_COLUMN_TEXT_CODE, "t.code")                                                       \
+    NEXT(CHANNEL_COLUMN_CALL_SENT_AT, "v.sent_at")                                                 \
+    NEXT(CHANNEL_COLUMN_CALL_FAILING_SINCE, "v.failing_since")                                     \
+    NEXT(CHANNEL_COLUMN_CALL_FAILURES, "v.failures")                                               \
+    NEXT(CHANNEL_COLUMN_CALL_OUTCOME, "v.outcome")                                                 \
+    NEXT(CHANNEL_COLUMN_CALL_CODE, "v.code")                                                       \
+    NEXT(CHANNEL_COLUMN_LIMITS, "c.limits")                                                        \
+    NEXT(CHANNEL_COLUMN_PARTY, "c.party")                                                          \
+    NEXT(CHANNEL_COLUMN_TEXT_CANNOT_ASK, CANNOT_ASK("text"))                                       \
+    NEXT(CHANNEL_COLUMN_CALL_CANNOT_ASK, CANNOT_ASK("call"))
+enum { COLUMNS_NUMBERED(CHANNEL_COLUMNS) };
+#define SELECT_CHANNEL_COLUMNS "SELECT " COLUMNS_SQL(CHANNEL_COLUMNS)
+
+#define IS_OF_CHANNEL ROWS_HEALTH_OF("c.id")
+#define SELECT_CHANNELS                                                                            \
+    SELECT_CHANNEL_COLUMNS                                                                         \
+        " FROM channel c"                                                                          \
+        " LEFT JOIN channel_health t ON t.channel = c.id AND t.has_broken_calls = 0"               \
+        " LEFT JOIN channel_health v ON v.has_broken_calls = 1 AND v.channel " IS_OF_CHANNEL
 
 static struct channel_health read_health(struct query *query, int at)
 {
@@ -81,29 +107,30 @@ static void sum_up_health(struct channel *channel)
 /* Returns false for a kind that only a later release knows. */
 static bool read_channel(struct query *query, struct channel *out)
 {
-    *out = (struct channel){.op = query_int(query, 4),
-                            .daily_cap = (int)query_int(query, 5),
-                            .added_at = query_int(query, 6),
-                            .paused_until = query_int(query, 7),
-                            .alarms_paused_until = query_int(query, 8),
-                            .texts = read_health(query, AT_TEXTS),
-                            .calls = read_health(query, AT_CALLS)};
-    str_copy(out->id, sizeof out->id, query_text(query, 0));
-    str_copy(out->station, sizeof out->station, query_text(query, 1));
-    str_copy(out->added_by, sizeof out->added_by, query_text(query, 2));
-    str_copy(out->party, sizeof out->party, query_text(query, AT_PARTY));
-    out->texts.cannot_ask = query_int(query, AT_CANNOT_ASK) != 0;
-    out->calls.cannot_ask = query_int(query, AT_CANNOT_ASK + 1) != 0;
+    *out = (struct channel){.op = query_int(query, CHANNEL_COLUMN_OP),
+                            .daily_cap = (int)query_int(query, CHANNEL_COLUMN_DAILY_CAP),
+                            .added_at = query_int(query, CHANNEL_COLUMN_ADDED_AT),
+                            .paused_until = query_int(query, CHANNEL_COLUMN_PAUSED_UNTIL),
+                            .alarms_paused_until =
+                                query_int(query, CHANNEL_COLUMN_ALARMS_PAUSED_UNTIL),
+                            .texts = read_health(query, CHANNEL_COLUMN_TEXT_SENT_AT),
+                            .calls = read_health(query, CHANNEL_COLUMN_CALL_SENT_AT)};
+    str_copy(out->id, sizeof out->id, query_text(query, CHANNEL_COLUMN_ID));
+    str_copy(out->station, sizeof out->station, query_text(query, CHANNEL_COLUMN_STATION));
+    str_copy(out->added_by, sizeof out->added_by, query_text(query, CHANNEL_COLUMN_ADDED_BY));
+    str_copy(out->party, sizeof out->party, query_text(query, CHANNEL_COLUMN_PARTY));
+    out->texts.cannot_ask = query_int(query, CHANNEL_COLUMN_TEXT_CANNOT_ASK) != 0;
+    out->calls.cannot_ask = query_int(query, CHANNEL_COLUMN_CALL_CANNOT_ASK) != 0;
     sum_up_health(out);
-    bool is_known = messaging_kind_find(query_text(query, 3), &out->kind);
+    bool is_known = messaging_kind_find(query_text(query, CHANNEL_COLUMN_KIND), &out->kind);
     out->limits = phone_limits_usual(out->kind);
-    (void)phone_limits_parse(query_text(query, AT_LIMITS), &out->limits);
+    (void)phone_limits_parse(query_text(query, CHANNEL_COLUMN_LIMITS), &out->limits);
     return is_known;
 }
 
 bool channel_find(struct store *store, const char *id, struct channel *out)
 {
-    struct query *query = db_query(store->db, CHANNEL_COLUMNS " WHERE c.id = ?1", "s", id);
+    struct query *query = db_query(store->db, SELECT_CHANNELS " WHERE c.id = ?1", "s", id);
     bool is_found = query_next(query) && read_channel(query, out);
     query_end(query);
     return is_found;
@@ -119,7 +146,7 @@ size_t channel_list(struct store *store, const char *station, struct arena *aren
     }
     struct query *query = db_query(
         store->db,
-        CHANNEL_COLUMNS " WHERE ?2 = 1 OR (c.station IN('', ?1) AND c.party = '') ORDER BY c.id",
+        SELECT_CHANNELS " WHERE ?2 = 1 OR (c.station IN('', ?1) AND c.party = '') ORDER BY c.id",
         "si", station != NULL ? station : "", (int64_t)(station == NULL));
     while (n < room && query_next(query)) {
         n += read_channel(query, &(*out)[n]) ? 1 : 0;

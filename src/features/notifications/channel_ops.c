@@ -77,7 +77,11 @@ static void add_judge(struct application *a)
     /* A webhook has no host of its own, so only the operator adds one. */
     bool has_right = may_manage(a, a->body.station) && (!replaces || may_manage(a, old.station)) &&
                      (!is_valid || kind != MESSAGING_WEBHOOK || a->context->member == NULL);
-    verdict_set_by_hub(a, !has_right ? REASON_NO_RIGHT : !is_valid ? REASON_BAD_BODY : REASON_NONE);
+    if (!has_right) {
+        verdict_set_by_hub(a, REASON_NO_RIGHT);
+        return;
+    }
+    verdict_set_by_hub(a, is_valid ? REASON_NONE : REASON_BAD_BODY);
 }
 
 static void change_judge(struct application *a)

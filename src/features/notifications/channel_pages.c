@@ -19,7 +19,10 @@ static const char *path_of(struct ledger_call *call, const struct channel *chann
 
 static const char *icon_of(enum messaging_kind kind)
 {
-    return messaging_kind_is_provider(kind) ? "sms" : kind == MESSAGING_WEBHOOK ? "globe" : "talk";
+    if (messaging_kind_is_provider(kind)) {
+        return "sms";
+    }
+    return kind == MESSAGING_WEBHOOK ? "globe" : "talk";
 }
 
 static const char *describe_scope(struct ledger_call *call, const struct channel *channel)
@@ -60,6 +63,12 @@ void channel_pages_add_row(struct ledger_call *call, const struct channel *chann
     if (undelivered > 0) {
         line = LP(call, "%s · %s", line, LF(call, MSG_WEBHOOK_UNDELIVERED, LN(call, undelivered)));
     }
+    enum outline_tone tone = OUTLINE_INFO;
+    if (is_failing) {
+        tone = OUTLINE_WRONG;
+    } else if (is_working) {
+        tone = OUTLINE_GOOD;
+    }
     ledger_add(call,
                (struct outline_part){
                    .kind = OUTLINE_ROW,
@@ -71,9 +80,7 @@ void channel_pages_add_row(struct ledger_call *call, const struct channel *chann
                                     advice_for(call->lang, channel->last_failure.code).problem)
                                : line,
                    .tag = LT(call, state),
-                   .tone = is_failing   ? OUTLINE_WRONG
-                           : is_working ? OUTLINE_GOOD
-                                        : OUTLINE_INFO,
+                   .tone = tone,
                    .go = path_of(call, channel, "")});
 }
 
@@ -178,9 +185,10 @@ enum group { GROUP_STAFF, GROUP_RESIDENT_TEXTS, GROUP_RESIDENT_CALLS };
 
 static enum group group_of(const struct message_template *template)
 {
-    return template_is_for_staff(template)            ? GROUP_STAFF
-           : template_way(template) == MESSAGING_TEXT ? GROUP_RESIDENT_TEXTS
-                                                      : GROUP_RESIDENT_CALLS;
+    if (template_is_for_staff(template)) {
+        return GROUP_STAFF;
+    }
+    return template_way(template) == MESSAGING_TEXT ? GROUP_RESIDENT_TEXTS : GROUP_RESIDENT_CALLS;
 }
 
 static void add_templates(struct ledger_call *call, const struct channel *channel, enum group group)
@@ -255,14 +263,20 @@ static void add_problem(struct ledger_call *call, const struct channel_health *h
     }
 }
 
+static const char *say_health(struct ledger_call *call, const struct channel_health *health)
+{
+    if (health->failing_since != 0) {
+        return LF(call, MSG_CHANNEL_WAY_FAILING, say_moment(call, health->failing_since));
+    }
+    if (health->sent_at != 0) {
+        return LF(call, MSG_CHANNEL_WAY_SENT, say_moment(call, health->sent_at));
+    }
+    return LT(call, MSG_CHANNEL_WAY_UNTRIED);
+}
+
 static void add_way(struct ledger_call *call, enum msg label, const struct channel_health *health)
 {
-    ledger_fact(call, LT(call, label),
-                health->failing_since != 0
-                    ? LF(call, MSG_CHANNEL_WAY_FAILING, say_moment(call, health->failing_since))
-                : health->sent_at != 0
-                    ? LF(call, MSG_CHANNEL_WAY_SENT, say_moment(call, health->sent_at))
-                    : LT(call, MSG_CHANNEL_WAY_UNTRIED));
+    ledger_fact(call, LT(call, label), say_health(call, health));
 }
 
 static void add_provider_health(struct ledger_call *call, const struct channel *channel)

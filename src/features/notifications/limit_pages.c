@@ -24,21 +24,29 @@ static const char *path_of(struct ledger_call *call, const struct channel *chann
     return LP(call, MESSAGES_CHANNELS "/%s/%s", channel->id, phone_limit_name(limit));
 }
 
+static const char *say_reserve(struct ledger_call *call, int kept, int most)
+{
+    if (kept == 0) {
+        return NULL;
+    }
+    if (kept == most) {
+        return LT(call, MSG_PHONE_LIMITS_ALL_KEPT);
+    }
+    return LF(call, MSG_PHONE_LIMITS_KEPT, LN(call, kept));
+}
+
 void limit_pages_add_rows(struct ledger_call *call, const struct channel *channel, bool may_change)
 {
     ledger_heading(call, LT(call, MSG_PHONE_LIMITS_TITLE));
     for (enum phone_limit limit = 0; limit < PHONE_LIMIT_COUNT; limit++) {
         int most = channel->limits.most[limit], kept = phone_limit_reserve(&channel->limits, limit);
         ledger_add(call,
-                   (struct outline_part){
-                       .kind = OUTLINE_ROW,
-                       .id = LP(call, "limit.%s", phone_limit_name(limit)),
-                       .label = label_of(call, limit),
-                       .line = kept == 0      ? NULL
-                               : kept == most ? LT(call, MSG_PHONE_LIMITS_ALL_KEPT)
-                                              : LF(call, MSG_PHONE_LIMITS_KEPT, LN(call, kept)),
-                       .tag = say_most(call, most),
-                       .go = may_change ? path_of(call, channel, limit) : NULL});
+                   (struct outline_part){.kind = OUTLINE_ROW,
+                                         .id = LP(call, "limit.%s", phone_limit_name(limit)),
+                                         .label = label_of(call, limit),
+                                         .line = say_reserve(call, kept, most),
+                                         .tag = say_most(call, most),
+                                         .go = may_change ? path_of(call, channel, limit) : NULL});
     }
 }
 

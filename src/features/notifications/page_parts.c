@@ -63,29 +63,33 @@ bool message_pages_find(struct ledger_call *call, const char *id, struct channel
     return channel_find(call->store, id, out) && catalogue_is_for(out->station, call->station);
 }
 
+static const char *name_phoned_person(struct ledger_call *call,
+                                      const struct notification_entry *entry)
+{
+    if (entry->priority == NOTIFICATION_RESIDENT || entry->envelope_op != 0) {
+        return LT(call, MSG_MESSAGES_RESIDENT);
+    }
+    if (entry->member[0] != '\0') {
+        return ledger_member_name(call, entry->member);
+    }
+    return LT(call, MSG_MESSAGES_DUTY_PHONE);
+}
+
 static const char *describe_recipient(struct ledger_call *call,
                                       const struct notification_entry *entry)
 {
     struct channel channel;
+    enum msg sent_to = entry->way == MESSAGING_CALL ? MSG_MESSAGES_CALL_TO : MSG_MESSAGES_TEXT_TO;
     if (str_equal(entry->topic, NOTIFICATION_TOPIC_JOB)) {
         const char *party = message_pages_party(call, entry->recipient);
-        return entry->way == MESSAGING_POST
-                   ? party
-                   : LF(call,
-                        entry->way == MESSAGING_CALL ? MSG_MESSAGES_CALL_TO : MSG_MESSAGES_TEXT_TO,
-                        party);
+        return entry->way == MESSAGING_POST ? party : LF(call, sent_to, party);
     }
     if (entry->way == MESSAGING_POST) {
         return channel_find(call->store, entry->channel, &channel)
                    ? LP(call, "%s %s", message_pages_kind(call, channel.kind), entry->channel)
                    : entry->channel;
     }
-    const char *who = entry->priority == NOTIFICATION_RESIDENT || entry->envelope_op != 0
-                          ? LT(call, MSG_MESSAGES_RESIDENT)
-                      : entry->member[0] != '\0' ? ledger_member_name(call, entry->member)
-                                                 : LT(call, MSG_MESSAGES_DUTY_PHONE);
-    return LF(call, entry->way == MESSAGING_CALL ? MSG_MESSAGES_CALL_TO : MSG_MESSAGES_TEXT_TO,
-              who);
+    return LF(call, sent_to, name_phoned_person(call, entry));
 }
 
 /* An event that goes only to webhooks has a type, such as request.due_soon, and no text. */
@@ -124,6 +128,20 @@ static const char *describe_subject(struct ledger_call *call,
     return LP(call, "%s · %s", what, LF(call, MSG_STAFF_SLIP_NUMBER, number));
 }
 
+static enum outline_tone choose_tone(const struct notification_entry *entry)
+{
+    if (advice_is_unconfirmed(entry)) {
+        return OUTLINE_INFO;
+    }
+    if (entry->state == NOTIFICATION_SENT) {
+        return OUTLINE_GOOD;
+    }
+    if (entry->state == NOTIFICATION_FAILED) {
+        return OUTLINE_WRONG;
+    }
+    return entry->state == NOTIFICATION_UNKNOWN ? OUTLINE_CAUTION : OUTLINE_INFO;
+}
+
 void message_pages_add_entry(struct ledger_call *call, const struct notification_entry *entry)
 {
     static const char *const icons[] = {
@@ -138,16 +156,11 @@ void message_pages_add_entry(struct ledger_call *call, const struct notification
     if (entry->code[0] != '\0' && (outcome == NULL || advice_is_unconfirmed(entry))) {
         line = LP(call, "%s · %s", line, advice_for(call->lang, entry->code).problem);
     }
-    ledger_add(
-        call, (struct outline_part){.kind = OUTLINE_ROW,
-                                    .id = LP(call, "message.%lld", (long long)entry->row),
-                                    .icon = icons[entry->way],
-                                    .label = describe_subject(call, entry),
-                                    .line = line,
-                                    .tag = tag,
-                                    .tone = advice_is_unconfirmed(entry)           ? OUTLINE_INFO
-                                            : entry->state == NOTIFICATION_SENT    ? OUTLINE_GOOD
-                                            : entry->state == NOTIFICATION_FAILED  ? OUTLINE_WRONG
-                                            : entry->state == NOTIFICATION_UNKNOWN ? OUTLINE_CAUTION
-                                                                                   : OUTLINE_INFO});
+    ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                           .id = LP(call, "message.%lld", (long long)entry->row),
+                                           .icon = icons[entry->way],
+                                           .label = describe_subject(call, entry),
+                                           .line = line,
+                                           .tag = tag,
+                                           .tone = choose_tone(entry)});
 }

@@ -71,10 +71,16 @@ static bool show(struct ledger_call *call)
     if (str_equal(page, "add") || str_equal(page, "renew")) {
         return channel_form_show(call);
     }
-    return str_equal(page, "about")      ? show_record(call)
-           : str_equal(page, "parties")  ? party_pages_show(call)
-           : str_equal(page, "channels") ? channel_pages_show(call)
-                                         : str_equal(page, "phones") && phone_pages_show(call);
+    if (str_equal(page, "about")) {
+        return show_record(call);
+    }
+    if (str_equal(page, "parties")) {
+        return party_pages_show(call);
+    }
+    if (str_equal(page, "channels")) {
+        return channel_pages_show(call);
+    }
+    return str_equal(page, "phones") && phone_pages_show(call);
 }
 
 /* Channels are added at the PC, so a kiosk has nothing to show until there is one. */

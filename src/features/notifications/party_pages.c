@@ -40,6 +40,14 @@ static enum msg find_way(struct ledger_call *call, struct robots robots,
     return is_reached ? MSG_PARTY_BY_PHONE : MSG_PARTY_BY_NOTHING;
 }
 
+static enum outline_tone choose_tone(enum msg way)
+{
+    if (way == MSG_CHANNEL_FAILING) {
+        return OUTLINE_WRONG;
+    }
+    return way == MSG_PARTY_BY_NOTHING ? OUTLINE_INFO : OUTLINE_GOOD;
+}
+
 static void add_partner(struct ledger_call *call, struct robots robots,
                         const struct partner *partner)
 {
@@ -50,9 +58,7 @@ static void add_partner(struct ledger_call *call, struct robots robots,
                                            .label = text_in(partner->name, call->lang),
                                            .line = text_phone_written(call->arena, partner->phone),
                                            .tag = LT(call, way),
-                                           .tone = way == MSG_CHANNEL_FAILING    ? OUTLINE_WRONG
-                                                   : way == MSG_PARTY_BY_NOTHING ? OUTLINE_INFO
-                                                                                 : OUTLINE_GOOD,
+                                           .tone = choose_tone(way),
                                            .go = LP(call, MESSAGES_PARTIES "/%s", partner->id)});
 }
 

@@ -6,6 +6,7 @@
 #include "core/domain/phone.h"
 #include "features/notifications/resident_templates.h"
 #include "features/notifications/sealed.h"
+#include "lib/db/columns.h"
 
 enum {
     GAP_S = 15, /* the shortest time between two questions about one message */
@@ -200,21 +201,30 @@ static const char *code_of(enum messaging_pickup pickup)
     return codes[pickup];
 }
 
+#define PICKUP_COLUMNS(FIRST, NEXT)                                                                \
+    FIRST(PICKUP_COLUMN_CHANNEL, "channel")                                                        \
+    NEXT(PICKUP_COLUMN_CODE, "code")                                                               \
+    NEXT(PICKUP_COLUMN_WAY, "way")                                                                 \
+    NEXT(PICKUP_COLUMN_STATE_AT, "state_at")                                                       \
+    NEXT(PICKUP_COLUMN_ASKED, "asked")
+enum { COLUMNS_NUMBERED(PICKUP_COLUMNS) };
+#define SELECT_PICKUP_COLUMNS "SELECT " COLUMNS_SQL(PICKUP_COLUMNS)
+
 void pickup_settle(struct store *store, int64_t row, enum messaging_pickup pickup, instant now)
 {
     char channel[CHANNEL_ID_MAX + 1], old[MESSAGING_CODE_SIZE];
     struct query *query = db_query(store->db,
-                                   "SELECT channel, code, way, state_at, asked FROM notification"
-                                   " WHERE id = ?1 AND call_id <> ''",
+                                   SELECT_PICKUP_COLUMNS " FROM notification"
+                                                         " WHERE id = ?1 AND call_id <> ''",
                                    "i", row);
     if (!query_next(query)) {
         return;
     }
-    str_copy(channel, sizeof channel, query_text(query, 0));
-    str_copy(old, sizeof old, query_text(query, 1));
-    enum messaging_way way = rows_find_way(query_text(query, 2));
-    instant final_at = query_int(query, 3) + CALL_FINAL_S;
-    int64_t asked = query_int(query, 4);
+    str_copy(channel, sizeof channel, query_text(query, PICKUP_COLUMN_CHANNEL));
+    str_copy(old, sizeof old, query_text(query, PICKUP_COLUMN_CODE));
+    enum messaging_way way = rows_find_way(query_text(query, PICKUP_COLUMN_WAY));
+    instant final_at = query_int(query, PICKUP_COLUMN_STATE_AT) + CALL_FINAL_S;
+    int64_t asked = query_int(query, PICKUP_COLUMN_ASKED);
     query_end(query);
     channel_note_reply(store, channel, way, pickup);
     if (pickup == MESSAGING_PENDING || (old[0] != '\0' && !notification_code_is_missed(old))) {

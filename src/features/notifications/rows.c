@@ -6,6 +6,7 @@
 #include "features/notifications/code_text.h"
 #include "features/notifications/templates.h"
 #include "features/notifications/webhook.h"
+#include "lib/db/columns.h"
 
 #define LOG_MODULE "outbox"
 #include "base/log.h"
@@ -26,9 +27,10 @@ const char *notification_way_name(enum messaging_way way)
 
 enum messaging_way rows_find_way(const char *name)
 {
-    return str_equal(name, way_names[MESSAGING_CALL])   ? MESSAGING_CALL
-           : str_equal(name, way_names[MESSAGING_TEXT]) ? MESSAGING_TEXT
-                                                        : MESSAGING_POST;
+    if (str_equal(name, way_names[MESSAGING_CALL])) {
+        return MESSAGING_CALL;
+    }
+    return str_equal(name, way_names[MESSAGING_TEXT]) ? MESSAGING_TEXT : MESSAGING_POST;
 }
 
 static const char *or_empty(const char *text)
@@ -58,6 +60,14 @@ void rows_end(struct store *store, bool is_own)
 #define IS_ROUTE_HEALTH IS_HEALTH_OF("c.id", "?2")
 #define IS_ENTRY_HEALTH IS_HEALTH_OF("n.channel", "n.way")
 
+#define ROUTE_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(ROUTE_COLUMN_CHANNEL, "c.id")                                                            \
+    NEXT(ROUTE_COLUMN_IS_FAILING, "CASE WHEN h.failing_since > 0 THEN 1 ELSE 0 END AS is_failing") \
+    NEXT(ROUTE_COLUMN_KIND, "c.kind")                                                              \
+    NEXT(ROUTE_COLUMN_OUTCOME, "coalesce(h.outcome, '')")
+enum { COLUMNS_NUMBERED(ROUTE_COLUMNS) };
+#define SELECT_ROUTE_COLUMNS "SELECT " COLUMNS_SQL(ROUTE_COLUMNS)
+
 /* The channels that can carry a message of station ?1, way ?2 and template ?3, the best first. A
  * receiver that has answered 410 gets nothing more until a test reaches it. */
 static struct query *query_routes_of(struct store *store, const char *station, const char *party,
@@ -67,8 +77,8 @@ static struct query *query_routes_of(struct store *store, const char *station, c
     const struct message_template *shorter = template_find_short(name);
     return db_query(
         store->db,
-        "SELECT c.id, CASE WHEN h.failing_since > 0 THEN 1 ELSE 0 END AS is_failing, c.kind,"
-        " coalesce(h.outcome, '') FROM channel c"
+        SELECT_ROUTE_COLUMNS
+        " FROM channel c"
         " LEFT JOIN channel_health h ON " IS_ROUTE_HEALTH " WHERE c.station IN('', ?1)"
         " AND c.party = ?5 AND coalesce(h.outcome, '') <> 'gone'"
         " AND ((?2 = 'post' AND c.kind NOT IN('aliyun', 'tencent'))"
@@ -88,7 +98,7 @@ bool notification_can_send(struct store *store, const char *station, enum messag
                            const char *template_name)
 {
     struct query *query = query_routes(store, station, way, template_name);
-    bool can_send = query_next(query) && query_int(query, 1) == 0;
+    bool can_send = query_next(query) && query_int(query, ROUTE_COLUMN_IS_FAILING) == 0;
     query_end(query);
     return can_send;
 }
@@ -99,34 +109,46 @@ bool notification_can_send(struct store *store, const char *station, enum messag
 static bool is_worth_trying(struct store *store, int64_t row, enum notification_priority priority,
                             struct query *route)
 {
-    if (query_int(route, 1) == 0 || !notification_is_pressing(priority)) {
-        return query_int(route, 1) == 0;
+    if (query_int(route, ROUTE_COLUMN_IS_FAILING) == 0 || !notification_is_pressing(priority)) {
+        return query_int(route, ROUTE_COLUMN_IS_FAILING) == 0;
     }
-    return !str_equal(query_text(route, 3), messaging_outcome_name(MESSAGING_BROKEN)) ||
+    return !str_equal(query_text(route, ROUTE_COLUMN_OUTCOME),
+                      messaging_outcome_name(MESSAGING_BROKEN)) ||
            db_int(store->db, 0,
                   "SELECT 1 FROM channel_try WHERE notification = ?1 AND channel = ?2 LIMIT 1",
-                  "is", row, query_text(route, 0)) == 0;
+                  "is", row, query_text(route, ROUTE_COLUMN_CHANNEL)) == 0;
 }
+
+#define REROUTED_COLUMNS(FIRST, NEXT)                                                              \
+    FIRST(REROUTED_COLUMN_STATION, "station")                                                      \
+    NEXT(REROUTED_COLUMN_WAY, "way")                                                               \
+    NEXT(REROUTED_COLUMN_TEMPLATE, "template")                                                     \
+    NEXT(REROUTED_COLUMN_CHANNEL, "channel")                                                       \
+    NEXT(REROUTED_COLUMN_PRIORITY, "priority")
+enum { COLUMNS_NUMBERED(REROUTED_COLUMNS) };
+#define SELECT_REROUTED_COLUMNS "SELECT " COLUMNS_SQL(REROUTED_COLUMNS)
 
 bool rows_reroute(struct store *store, int64_t row, instant now)
 {
     char other[CHANNEL_ID_MAX + 1] = "";
     struct query *message =
         db_query(store->db,
-                 "SELECT station, way, template, channel, priority"
+                 SELECT_REROUTED_COLUMNS
                  " FROM notification WHERE id = ?1 AND way <> 'post' AND topic <> ?2",
                  "is", row, CHANNEL_TEST_TOPIC);
     if (!query_next(message)) {
         return false;
     }
-    struct query *routes =
-        query_routes(store, query_text(message, 0), rows_find_way(query_text(message, 1)),
-                     query_text(message, 2));
+    struct query *routes = query_routes(store, query_text(message, REROUTED_COLUMN_STATION),
+                                        rows_find_way(query_text(message, REROUTED_COLUMN_WAY)),
+                                        query_text(message, REROUTED_COLUMN_TEMPLATE));
     while (other[0] == '\0' && query_next(routes)) {
-        if (!str_equal(query_text(routes, 0), query_text(message, 3)) &&
-            is_worth_trying(store, row, (enum notification_priority)query_int(message, 4),
-                            routes)) {
-            str_copy(other, sizeof other, query_text(routes, 0));
+        if (!str_equal(query_text(routes, ROUTE_COLUMN_CHANNEL),
+                       query_text(message, REROUTED_COLUMN_CHANNEL)) &&
+            is_worth_trying(
+                store, row,
+                (enum notification_priority)query_int(message, REROUTED_COLUMN_PRIORITY), routes)) {
+            str_copy(other, sizeof other, query_text(routes, ROUTE_COLUMN_CHANNEL));
         }
     }
     query_end(routes);
@@ -154,7 +176,8 @@ bool rows_can_carry(struct store *store, int64_t row, const char *channel)
         query_routes(store, query_text(message, 0), rows_find_way(query_text(message, 1)),
                      query_text(message, 2));
     while (query_next(routes)) {
-        can_carry |= str_equal(query_text(routes, 0), channel) && query_int(routes, 1) == 0;
+        can_carry |= str_equal(query_text(routes, ROUTE_COLUMN_CHANNEL), channel) &&
+                     query_int(routes, ROUTE_COLUMN_IS_FAILING) == 0;
     }
     query_end(message);
     return can_carry;
@@ -214,10 +237,11 @@ static bool is_wanted(struct store *store, const struct notification *n, struct 
         return db_int(store->db, 0, "SELECT 1 FROM notification WHERE key = ?1 LIMIT 1", "s",
                       n->key) == 0;
     }
-    bool is_webhook = str_equal(query_text(route, 2), messaging_kind_name(MESSAGING_WEBHOOK));
+    bool is_webhook =
+        str_equal(query_text(route, ROUTE_COLUMN_KIND), messaging_kind_name(MESSAGING_WEBHOOK));
     return n->audience != (is_webhook ? NOTIFICATION_ROBOTS : NOTIFICATION_WEBHOOKS) &&
            db_int(store->db, 0, "SELECT 1 FROM notification WHERE key = ?1 AND channel = ?2", "ss",
-                  n->key, query_text(route, 0)) == 0;
+                  n->key, query_text(route, ROUTE_COLUMN_CHANNEL)) == 0;
 }
 
 instant notification_restored_at(struct store *store)
@@ -237,11 +261,12 @@ int notification_add(struct store *store, const struct notification *notificatio
     while ((is_post || added == 0) && query_next(routes)) {
         if (is_wanted(store, notification, routes)) {
             struct notification row = *notification;
-            if (str_equal(query_text(routes, 2), messaging_kind_name(MESSAGING_WEBHOOK)) &&
+            if (str_equal(query_text(routes, ROUTE_COLUMN_KIND),
+                          messaging_kind_name(MESSAGING_WEBHOOK)) &&
                 row.priority != NOTIFICATION_DRILL) {
                 row.expires_at = (row.not_before > now ? row.not_before : now) + WEBHOOK_LASTS_S;
             }
-            rows_insert(store, &row, query_text(routes, 0), now);
+            rows_insert(store, &row, query_text(routes, ROUTE_COLUMN_CHANNEL), now);
             added++;
         }
     }

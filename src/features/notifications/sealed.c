@@ -83,10 +83,11 @@ enum status sealed_submit(struct store *store, enum op_kind kind, json_t *body, 
     unsigned char *box = NULL;
     enum status status = secret != NULL ? seal(store, secret, &box, &envelope) : OK;
     char *text = json_dumps(body, JSON_COMPACT);
-    if (status == OK) {
-        status = text == NULL ? ERR_PARSE
-                              : store_submit(store, kind, text, box != NULL ? &envelope : NULL,
-                                             &context, NULL, out);
+    if (status == OK && text == NULL) {
+        status = ERR_PARSE;
+    } else if (status == OK) {
+        status =
+            store_submit(store, kind, text, box != NULL ? &envelope : NULL, &context, NULL, out);
     }
     free(text);
     free(box);

@@ -5,6 +5,7 @@
 #include "features/notifications/pickup.h"
 #include "features/notifications/rows.h"
 #include "features/notifications/webhook.h"
+#include "lib/db/columns.h"
 
 #define LOG_MODULE "outbox"
 #include "base/log.h"
@@ -150,32 +151,46 @@ struct attempt {
     bool is_webhook, has_link;
 };
 
+#define ATTEMPT_COLUMNS(FIRST, NEXT)                                                               \
+    FIRST(ATTEMPT_COLUMN_CHANNEL, "n.channel")                                                     \
+    NEXT(ATTEMPT_COLUMN_PRIORITY, "n.priority")                                                    \
+    NEXT(ATTEMPT_COLUMN_TRIES, "n.tries")                                                          \
+    NEXT(ATTEMPT_COLUMN_UNKNOWN_TRIES, "n.unknown_tries")                                          \
+    NEXT(ATTEMPT_COLUMN_IS_WITHDRAWN, "n.is_withdrawn")                                            \
+    NEXT(ATTEMPT_COLUMN_TOPIC, "n.topic")                                                          \
+    NEXT(ATTEMPT_COLUMN_CHANNEL_KIND, "c.kind")                                                    \
+    NEXT(ATTEMPT_COLUMN_WAY, "n.way")                                                              \
+    NEXT(ATTEMPT_COLUMN_EXPIRES_AT, "n.expires_at")                                                \
+    NEXT(ATTEMPT_COLUMN_LINK_ALARM, "n.link_alarm")                                                \
+    NEXT(ATTEMPT_COLUMN_CREATED_AT, "n.created_at")
+enum { COLUMNS_NUMBERED(ATTEMPT_COLUMNS) };
+#define SELECT_ATTEMPT_COLUMNS "SELECT " COLUMNS_SQL(ATTEMPT_COLUMNS)
+
 static bool read_attempt(struct store *store, int64_t row, struct attempt *out)
 {
-    struct query *query = db_query(
-        store->db,
-        "SELECT n.channel, n.priority, n.tries, n.unknown_tries, n.is_withdrawn, n.topic, c.kind,"
-        " n.way, n.expires_at, n.link_alarm, n.created_at"
-        " FROM notification n LEFT JOIN channel c ON c.id = n.channel"
-        " WHERE n.id = ?1 AND n.state = 'sending'",
-        "i", row);
+    struct query *query = db_query(store->db,
+                                   SELECT_ATTEMPT_COLUMNS
+                                   " FROM notification n LEFT JOIN channel c ON c.id = n.channel"
+                                   " WHERE n.id = ?1 AND n.state = 'sending'",
+                                   "i", row);
     if (!query_next(query)) {
         return false;
     }
     *out = (struct attempt){
         .row = row,
-        .priority = (enum notification_priority)query_int(query, 1),
-        .way = rows_find_way(query_text(query, 7)),
-        .created_at = query_int(query, 10),
-        .expires_at = query_int(query, 8),
-        .has_link = query_text(query, 9)[0] != '\0',
-        .tries = (int)query_int(query, 2),
-        .unknown_tries = (int)query_int(query, 3),
-        .is_withdrawn = query_int(query, 4) != 0,
-        .is_test = str_equal(query_text(query, 5), CHANNEL_TEST_TOPIC),
-        .has_channel = !query_is_null(query, 6),
-        .is_webhook = str_equal(query_text(query, 6), messaging_kind_name(MESSAGING_WEBHOOK))};
-    str_copy(out->channel, sizeof out->channel, query_text(query, 0));
+        .priority = (enum notification_priority)query_int(query, ATTEMPT_COLUMN_PRIORITY),
+        .way = rows_find_way(query_text(query, ATTEMPT_COLUMN_WAY)),
+        .created_at = query_int(query, ATTEMPT_COLUMN_CREATED_AT),
+        .expires_at = query_int(query, ATTEMPT_COLUMN_EXPIRES_AT),
+        .has_link = query_text(query, ATTEMPT_COLUMN_LINK_ALARM)[0] != '\0',
+        .tries = (int)query_int(query, ATTEMPT_COLUMN_TRIES),
+        .unknown_tries = (int)query_int(query, ATTEMPT_COLUMN_UNKNOWN_TRIES),
+        .is_withdrawn = query_int(query, ATTEMPT_COLUMN_IS_WITHDRAWN) != 0,
+        .is_test = str_equal(query_text(query, ATTEMPT_COLUMN_TOPIC), CHANNEL_TEST_TOPIC),
+        .has_channel = !query_is_null(query, ATTEMPT_COLUMN_CHANNEL_KIND),
+        .is_webhook = str_equal(query_text(query, ATTEMPT_COLUMN_CHANNEL_KIND),
+                                messaging_kind_name(MESSAGING_WEBHOOK))};
+    str_copy(out->channel, sizeof out->channel, query_text(query, ATTEMPT_COLUMN_CHANNEL));
     query_end(query);
     return true;
 }

@@ -138,8 +138,10 @@ const char *variables_preferred_template(const char *json, enum messaging_way wa
 {
     struct given given = read_given(json, arena);
     const char *name = find(&given, "rather");
-    return name[0] != '\0' ? arena_printf(arena, "%s%s", name, way == MESSAGING_CALL ? "_call" : "")
-                           : NULL;
+    if (name[0] == '\0') {
+        return NULL;
+    }
+    return arena_printf(arena, "%s%s", name, way == MESSAGING_CALL ? "_call" : "");
 }
 
 bool variables_say_the_same(const char *first_json, const char *second_json, struct arena *arena)

@@ -15,7 +15,13 @@ int webhook_pause_s(int64_t row, int tries)
                                  2 * HOUR_S, 5 * HOUR_S, 10 * HOUR_S,  14 * HOUR_S,  20 * HOUR_S,
                                  DAY_S};
     enum { STEPS = sizeof pauses / sizeof pauses[0] };
-    int pause_s = pauses[tries < 1 ? 0 : tries < STEPS ? tries - 1 : STEPS - 1];
+    int step = STEPS - 1;
+    if (tries < 1) {
+        step = 0;
+    } else if (tries < STEPS) {
+        step = tries - 1;
+    }
+    int pause_s = pauses[step];
     return pause_s + pause_s / 1000 * (int)(row * 37 % 100);
 }
 

@@ -23,6 +23,7 @@
 #include "features/duplicates/merged.h"
 #include "features/lending/loan_list.h"
 #include "features/notifications/notification.h"
+#include "lib/db/columns.h"
 #include "lib/messaging/variable.h"
 
 enum {
@@ -272,10 +273,10 @@ static struct news news_of_open(const struct gathering *g, const struct asked *r
     if (r->from != 0 && (r->until > g->now || passed_at == 0)) {
         news = news_of_visit(g, r);
     } else if (r->from == 0 && known->visit_until > g->now && is_named) {
-        news = is_delayed
-                   ? news_of(g, r, NEWS_VISIT_OFF, "off", r->delayed.at)
-                   : news_of(g, r, NEWS_VISIT_OFF, "passed",
-                             r->passed.turn > r->agreed.turn ? r->passed.at : r->heard.changed_at);
+        instant handed_over_at =
+            r->passed.turn > r->agreed.turn ? r->passed.at : r->heard.changed_at;
+        news = is_delayed ? news_of(g, r, NEWS_VISIT_OFF, "off", r->delayed.at)
+                          : news_of(g, r, NEWS_VISIT_OFF, "passed", handed_over_at);
         news.useful_until = known->visit_until;
     } else if (is_untaken) {
         if (r->passed.turn > r->closed.turn && is_named && believes_it_is_taken(g, r)) {
@@ -305,23 +306,32 @@ static void gather_lateness(struct gathering *g, const struct asked *r)
     }
 }
 
+/* The status takes several columns, so it must stay last. */
+#define ASKED_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(ASKED_COLUMN_KIND, "kind")                                                               \
+    NEXT(ASKED_COLUMN_URGENCY, "urgency")                                                          \
+    NEXT(ASKED_COLUMN_DUE_AT, "due_at")                                                            \
+    NEXT(ASKED_COLUMN_PROMISED_URGENCY, PROMISED_URGENCY)                                          \
+    NEXT(ASKED_COLUMN_HAS_COME, PROMISED_HAS_COME)                                                 \
+    NEXT(ASKED_COLUMN_STATUS, REQUEST_STATUS_COLUMNS)
+enum { COLUMNS_NUMBERED(ASKED_COLUMNS) };
+
 static bool read_request(const struct gathering *g, struct asked *r)
 {
     struct query *query =
-        db_query(g->store->db,
-                 "SELECT kind, urgency, due_at, " PROMISED_URGENCY ", " PROMISED_HAS_COME
-                 ", " REQUEST_STATUS_COLUMNS " FROM request r WHERE op = ?1",
+        db_query(g->store->db, "SELECT " COLUMNS_SQL(ASKED_COLUMNS) " FROM request r WHERE op = ?1",
                  "i", r->subject.op);
     if (!query_next(query)) {
         return false;
     }
     const struct request_kind *kind =
-        retired_find_request(g->store, query_text(query, 0), g->arena);
+        retired_find_request(g->store, query_text(query, ASKED_COLUMN_KIND), g->arena);
     const struct urgency *urgency =
-        promised_read(kind, query_text(query, 1), query_text(query, 3), g->arena);
-    r->status = request_status_read(g->store, query, 5);
-    r->has_kept_promise = query_int(query, 4) != 0;
-    r->due_at = query_int(query, 2);
+        promised_read(kind, query_text(query, ASKED_COLUMN_URGENCY),
+                      query_text(query, ASKED_COLUMN_PROMISED_URGENCY), g->arena);
+    r->status = request_status_read(g->store, query, ASKED_COLUMN_STATUS);
+    r->has_kept_promise = query_int(query, ASKED_COLUMN_HAS_COME) != 0;
+    r->due_at = query_int(query, ASKED_COLUMN_DUE_AT);
     query_end(query);
     (void)heard_read(g->store, r->subject.ticket, &r->heard);
     r->from = r->heard.truth.visit_at;
@@ -375,24 +385,29 @@ static void gather_reply(struct gathering *g, const struct asked *r)
     }
 }
 
+static struct news news_of_state(const struct gathering *g, const struct asked *r)
+{
+    if (r->status.state == REQUEST_DONE) {
+        return news_of(g, r, NEWS_REQUEST_DONE, "done", r->closed.at);
+    }
+    if (r->status.state == REQUEST_REFUSED) {
+        return news_of(g, r, r->status.is_referred ? NEWS_REQUEST_REFERRED : NEWS_REQUEST_REFUSED,
+                       "refused", r->closed.at);
+    }
+    if (r->status.passed == PASSED_FINISHED) {
+        return news_of(g, r, NEWS_REQUEST_FINISHED, "finished",
+                       last_event_at(g, r->subject.ticket, JOB_EVENT_FINISHED));
+    }
+    return request_is_open(r->status.state) ? news_of_open(g, r) : (struct news){.happened_at = 0};
+}
+
 static void gather_request(struct gathering *g, struct subject subject)
 {
     struct asked r = {.subject = subject};
     if (!read_request(g, &r)) {
         return;
     }
-    bool is_done = r.status.state == REQUEST_DONE;
-    struct news news =
-        is_done ? news_of(g, &r, NEWS_REQUEST_DONE, "done", r.closed.at)
-        : r.status.state == REQUEST_REFUSED
-            ? news_of(g, &r, r.status.is_referred ? NEWS_REQUEST_REFERRED : NEWS_REQUEST_REFUSED,
-                      "refused", r.closed.at)
-        : r.status.passed == PASSED_FINISHED
-            ? news_of(g, &r, NEWS_REQUEST_FINISHED, "finished",
-                      last_event_at(g, subject.ticket, JOB_EVENT_FINISHED))
-        : request_is_open(r.status.state) ? news_of_open(g, &r)
-                                          : (struct news){.happened_at = 0};
-    news = reword(g, &r, news);
+    struct news news = reword(g, &r, news_of_state(g, &r));
     if (news.happened_at != 0) {
         add_news(g, &r.subject, news,
                  date_words(g, news.kind == NEWS_REQUEST_DELAYED ? r.due_at - 1 : r.from),

@@ -56,9 +56,10 @@ static void queue(struct store *store, const char *slip, const struct news *news
     /* Queue the message in the first form that the station can send: as a text, as a call, and
      * then, if allowed, each with the neutral "there is news" template. The station may have
      * registered only call templates with its provider, or only those of an earlier release. */
-    int tries = message.not_before >= message.expires_at ? 0
-                : news_may_be_neutral(news->kind)        ? 4
-                                                         : 2;
+    int tries = 0;
+    if (message.not_before < message.expires_at) {
+        tries = news_may_be_neutral(news->kind) ? 4 : 2;
+    }
     for (int i = 0; i < tries; i++) {
         message.way = i % 2 == 0 ? MESSAGING_TEXT : MESSAGING_CALL;
         message.template_name =
