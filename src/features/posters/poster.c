@@ -8,20 +8,30 @@
 #include "core/i18n/msg/forms.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
+#include "lib/db/columns.h"
 
 /* ---- reading ---- */
 
-#define POSTER_COLUMNS "SELECT id, station, spot, made_at, revoked_at FROM poster"
+#define POSTER_COLUMNS(FIRST, NEXT)                                                                \
+    FIRST(POSTER_COLUMN_ID, "id")                                                                  \
+    NEXT(POSTER_COLUMN_STATION, "station")                                                         \
+    NEXT(POSTER_COLUMN_SPOT, "spot")                                                               \
+    NEXT(POSTER_COLUMN_MADE_AT, "made_at")                                                         \
+    NEXT(POSTER_COLUMN_REVOKED_AT, "revoked_at")
+enum { COLUMNS_NUMBERED(POSTER_COLUMNS) };
+
+#define SELECT_POSTERS "SELECT " COLUMNS_SQL(POSTER_COLUMNS) " FROM poster"
 
 static bool read_next(struct query *query, struct poster *out)
 {
     if (!query_next(query)) {
         return false;
     }
-    *out = (struct poster){.made_at = query_int(query, 3), .revoked_at = query_int(query, 4)};
-    (void)str_copy(out->id, sizeof out->id, query_text(query, 0));
-    (void)str_copy(out->station, sizeof out->station, query_text(query, 1));
-    (void)str_copy(out->spot, sizeof out->spot, query_text(query, 2));
+    *out = (struct poster){.made_at = query_int(query, POSTER_COLUMN_MADE_AT),
+                           .revoked_at = query_int(query, POSTER_COLUMN_REVOKED_AT)};
+    (void)str_copy(out->id, sizeof out->id, query_text(query, POSTER_COLUMN_ID));
+    (void)str_copy(out->station, sizeof out->station, query_text(query, POSTER_COLUMN_STATION));
+    (void)str_copy(out->spot, sizeof out->spot, query_text(query, POSTER_COLUMN_SPOT));
     return true;
 }
 
@@ -34,13 +44,13 @@ static bool read_one(struct query *query, struct poster *out)
 
 bool poster_find(struct store *store, const char *id, struct poster *out)
 {
-    return read_one(db_query(store->db, POSTER_COLUMNS " WHERE id = ?1", "s", id), out);
+    return read_one(db_query(store->db, SELECT_POSTERS " WHERE id = ?1", "s", id), out);
 }
 
 bool poster_find_at(struct store *store, const char *station, const char *spot, struct poster *out)
 {
     return read_one(db_query(store->db,
-                             POSTER_COLUMNS " WHERE station = ?1 AND revoked_at = 0 AND spot = ?2",
+                             SELECT_POSTERS " WHERE station = ?1 AND revoked_at = 0 AND spot = ?2",
                              "ss", station, spot),
                     out);
 }
@@ -60,7 +70,7 @@ size_t poster_list(struct store *store, const char *station, struct arena *arena
         station);
     *out = arena_array(arena, room, sizeof **out);
     struct query *query =
-        db_query(store->db, POSTER_COLUMNS " WHERE station = ?1 AND revoked_at = 0 ORDER BY spot",
+        db_query(store->db, SELECT_POSTERS " WHERE station = ?1 AND revoked_at = 0 ORDER BY spot",
                  "s", station);
     while (n < room && read_next(query, &(*out)[n])) {
         n++;
@@ -193,9 +203,10 @@ static enum reason object_to_revoke(struct application *a)
     if (!poster_find(a->store, row_text(a->body.json, "op"), &poster)) {
         return REASON_NOT_ALLOWED_NOW;
     }
-    return !has_right(a, poster.station) ? REASON_NO_RIGHT
-           : poster.revoked_at != 0      ? REASON_NOT_ALLOWED_NOW
-                                         : REASON_NONE;
+    if (!has_right(a, poster.station)) {
+        return REASON_NO_RIGHT;
+    }
+    return poster.revoked_at != 0 ? REASON_NOT_ALLOWED_NOW : REASON_NONE;
 }
 
 static void decide_revoke(struct application *a)

@@ -16,6 +16,7 @@
 #include "features/record_search/numbers.h"
 #include "features/record_search/steps.h"
 #include "features/record_search/terms.h"
+#include "lib/db/columns.h"
 
 struct finder {
     const struct record_search *search;
@@ -418,29 +419,38 @@ struct record_results record_search_run(const struct record_search *search, cons
     return surname != NULL ? run(search, surname) : results;
 }
 
+#define LOAN_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(LOAN_COLUMN_ITEM, "item")                                                                \
+    NEXT(LOAN_COLUMN_THING, "thing")                                                               \
+    NEXT(LOAN_COLUMN_LENT_AT, "lent_at")                                                           \
+    NEXT(LOAN_COLUMN_DUE_AT, "due_at")                                                             \
+    NEXT(LOAN_COLUMN_RETURNED_AT, "returned_at")                                                   \
+    NEXT(LOAN_COLUMN_IS_LOST, "is_lost")
+enum { COLUMNS_NUMBERED(LOAN_COLUMNS) };
+
 bool record_search_read_loan(const struct record_search *search, const char *ticket, enum lang lang,
                              struct record_loan *out)
 {
     const struct catalogue *catalogue = store_catalogue(search->store);
-    struct query *query = db_query(
-        search->store->db,
-        "SELECT item, thing, lent_at, due_at, returned_at, is_lost FROM loan WHERE ticket = ?1",
-        "s", ticket);
+    struct query *query =
+        db_query(search->store->db,
+                 "SELECT " COLUMNS_SQL(LOAN_COLUMNS) " FROM loan WHERE ticket = ?1", "s", ticket);
     if (!query_next(query)) {
         return false;
     }
-    const char *item = query_text(query, 0);
+    const char *item = query_text(query, LOAN_COLUMN_ITEM);
     const struct lendable *lendable = catalogue_find_lendable(catalogue, item);
     const char *name = text_in(lendable != NULL ? lendable->article.name
                                                 : retired_find_name(search->store, CONTENT_LENDABLE,
                                                                     item, item, search->arena),
                                lang);
-    *out = (struct record_loan){.name = arena_strdup(search->arena, name),
-                                .code = arena_strdup(search->arena, query_text(query, 1)),
-                                .lent_at = query_int(query, 2),
-                                .due_at = query_int(query, 3),
-                                .returned_at = query_int(query, 4),
-                                .is_lost = query_int(query, 5) != 0};
+    *out = (struct record_loan){
+        .name = arena_strdup(search->arena, name),
+        .code = arena_strdup(search->arena, query_text(query, LOAN_COLUMN_THING)),
+        .lent_at = query_int(query, LOAN_COLUMN_LENT_AT),
+        .due_at = query_int(query, LOAN_COLUMN_DUE_AT),
+        .returned_at = query_int(query, LOAN_COLUMN_RETURNED_AT),
+        .is_lost = query_int(query, LOAN_COLUMN_IS_LOST) != 0};
     query_end(query);
     return true;
 }

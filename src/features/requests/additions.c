@@ -20,9 +20,10 @@ enum { ANSWERED_WITHIN_S = 10, READ_AT_ONCE_MAX = 40 };
 
 enum reason additions_find_objection(const struct request_status *status, int64_t count)
 {
-    return !request_is_open(status->state) || status->is_following ? REASON_NOT_ALLOWED_NOW
-           : count >= ADDITIONS_MAX                                ? REASON_WORDS_ENOUGH
-                                                                   : REASON_NONE;
+    if (!request_is_open(status->state) || status->is_following) {
+        return REASON_NOT_ALLOWED_NOW;
+    }
+    return count >= ADDITIONS_MAX ? REASON_WORDS_ENOUGH : REASON_NONE;
 }
 
 /* A kiosk counts the hub's events and its own unsent ops. */

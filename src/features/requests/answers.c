@@ -289,9 +289,12 @@ json_t *answers_list(const struct catalogue *catalogue, const struct request_kin
         }
         const struct field *field = form != NULL ? request_find_field(form, id) : NULL;
         field = needs_words(lang, field, pair) ? field : NULL;
-        const char *question = field != NULL  ? field->label.zh
-                               : pair != NULL ? json_string_value(json_array_get(pair, 0))
-                                              : id;
+        const char *question = id;
+        if (field != NULL) {
+            question = field->label.zh;
+        } else if (pair != NULL) {
+            question = json_string_value(json_array_get(pair, 0));
+        }
         const char *words = answers_say_filed(&reader, field, part, id);
         json_t *answer = words[0] != '\0' || json_is_string(json_array_get(pair, 1))
                              ? json_string(words)

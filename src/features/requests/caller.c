@@ -64,7 +64,12 @@ void caller_write(struct application *a, int64_t op, const struct request_status
     bool is_noted = is_satisfied || is_from_call(a) || bare_number_is_members_move(a);
     bool is_by_reprint = a->verdict.rules >= RULES_SECRET_CODES && is_hub(a->store) &&
                          slip_is_reprint_used(a->store, a->body.json);
-    int64_t source = is_noted ? SOURCE_STAFF : is_by_reprint ? SOURCE_REPRINT : SOURCE_RESIDENT;
+    int64_t source = SOURCE_RESIDENT;
+    if (is_noted) {
+        source = SOURCE_STAFF;
+    } else if (is_by_reprint) {
+        source = SOURCE_REPRINT;
+    }
     int64_t rating = a->kind == OP_FOLLOW_UP ? 0 : a->body.rating;
     if (a->kind == OP_CONFIRM || is_satisfied) {
         db_run(a->store->db, "UPDATE request SET is_confirmation_noted = ?2 WHERE op = ?1", "ii",

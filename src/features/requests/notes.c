@@ -40,9 +40,11 @@ int32_t request_notes_erase_days(struct store *store, const char *ticket)
                                    "s", ticket);
     if (query_next(query)) {
         const struct request_kind *kind = catalogue_find_request(catalogue, query_text(query, 0));
-        days = !query_is_null(query, 1) ? (int32_t)query_int(query, 1)
-               : kind != NULL           ? kind->contact.erase_days
-                                        : days;
+        if (!query_is_null(query, 1)) {
+            days = (int32_t)query_int(query, 1);
+        } else if (kind != NULL) {
+            days = kind->contact.erase_days;
+        }
         query_end(query);
     }
     return days;

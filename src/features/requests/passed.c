@@ -97,7 +97,12 @@ void request_passed_dispute(struct application *a)
 void request_passed_follow(struct application *a, enum request_state to)
 {
     const char *ticket = a->body.ticket;
-    const char *owner = a->kind == OP_TAKE ? a->body.by : a->kind == OP_TRANSFER ? a->body.to : "";
+    const char *owner = "";
+    if (a->kind == OP_TAKE) {
+        owner = a->body.by;
+    } else if (a->kind == OP_TRANSFER) {
+        owner = a->body.to;
+    }
     if (a->kind == OP_DONE && a->verdict.concerns_others) { /* The party has not reported it. */
         db_run(a->store->db,
                "UPDATE job SET state = 'finished', finished_at = ?2, finish_op = 0"

@@ -8,24 +8,34 @@
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"
 #include "features/requests/attachments.h"
+#include "lib/db/columns.h"
 
 /* ---- reading ---- */
 
+#define PHOTO_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(PHOTO_COLUMN_ID, "o.id")                                                                 \
+    NEXT(PHOTO_COLUMN_TICKET, "p.ticket")                                                          \
+    NEXT(PHOTO_COLUMN_OP, "p.op")                                                                  \
+    NEXT(PHOTO_COLUMN_AT, "p.at")                                                                  \
+    NEXT(PHOTO_COLUMN_STEP, "p.step")                                                              \
+    NEXT(PHOTO_COLUMN_IS_SHOWN, "p.is_shown")
+enum { COLUMNS_NUMBERED(PHOTO_COLUMNS) };
+#define SELECT_PHOTO_COLUMNS "SELECT " COLUMNS_SQL(PHOTO_COLUMNS)
+
 #define KEPT_PHOTOS                                                                                \
-    "SELECT o.id, p.ticket, p.op, p.at, p.step, p.is_shown"                                        \
-    " FROM request_photo p JOIN op o ON o.n = p.op"                                                \
-    " JOIN envelope e ON e.op = p.op WHERE length(e.box) > 0"
+    SELECT_PHOTO_COLUMNS " FROM request_photo p JOIN op o ON o.n = p.op"                           \
+                         " JOIN envelope e ON e.op = p.op WHERE length(e.box) > 0"
 
 static void take_row(struct query *query, struct request_photo *out)
 {
     size_t len = 0;
-    const void *id = query_blob(query, 0, &len);
+    const void *id = query_blob(query, PHOTO_COLUMN_ID, &len);
     hex_encode(id, len < OP_ID_SIZE ? len : OP_ID_SIZE, out->id);
-    str_copy(out->ticket, sizeof out->ticket, query_text(query, 1));
-    out->op = query_int(query, 2);
-    out->at = query_int(query, 3);
-    out->is_visitors = query_int(query, 4) == 0;
-    out->is_shown = query_int(query, 5) != 0;
+    str_copy(out->ticket, sizeof out->ticket, query_text(query, PHOTO_COLUMN_TICKET));
+    out->op = query_int(query, PHOTO_COLUMN_OP);
+    out->at = query_int(query, PHOTO_COLUMN_AT);
+    out->is_visitors = query_int(query, PHOTO_COLUMN_STEP) == 0;
+    out->is_shown = query_int(query, PHOTO_COLUMN_IS_SHOWN) != 0;
 }
 
 size_t request_photos_list(struct store *store, const char *ticket, struct arena *arena,
@@ -178,10 +188,13 @@ static void apply(struct application *a)
 
 static void decide_visitors(struct application *a)
 {
-    verdict_set_by_hub(a, !a->op->has_envelope ? REASON_BAD_BODY
-                          : request_photos_count_room(a->store, a->body.ticket) == 0
-                              ? REASON_NOT_ALLOWED_NOW
-                              : REASON_NONE);
+    enum reason reason = REASON_NONE;
+    if (!a->op->has_envelope) {
+        reason = REASON_BAD_BODY;
+    } else if (request_photos_count_room(a->store, a->body.ticket) == 0) {
+        reason = REASON_NOT_ALLOWED_NOW;
+    }
+    verdict_set_by_hub(a, reason);
 }
 
 /* The row of the photo that the op names, or 0 if that is no photo of staff for this request. */
@@ -193,12 +206,20 @@ static int64_t find_staff_photo(struct application *a)
                   "bs", a->body.op.bytes, sizeof a->body.op.bytes, a->body.ticket);
 }
 
+static enum reason object_to_showing(struct application *a)
+{
+    if (!is_hub(a->store)) {
+        return REASON_NONE;
+    }
+    if (!right_holds(a, RIGHT_SETTLE, a->body.ticket)) {
+        return REASON_NO_RIGHT;
+    }
+    return find_staff_photo(a) == 0 ? REASON_NOT_ALLOWED_NOW : REASON_NONE;
+}
+
 static void decide_showing(struct application *a)
 {
-    verdict_set_by_hub(a, !is_hub(a->store)                               ? REASON_NONE
-                          : !right_holds(a, RIGHT_SETTLE, a->body.ticket) ? REASON_NO_RIGHT
-                          : find_staff_photo(a) == 0                      ? REASON_NOT_ALLOWED_NOW
-                                                                          : REASON_NONE);
+    verdict_set_by_hub(a, object_to_showing(a));
 }
 
 static void apply_showing(struct application *a)

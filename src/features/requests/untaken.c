@@ -16,8 +16,10 @@
 static int compare_arrivals(const void *a, const void *b)
 {
     const struct untaken *x = a, *y = b;
-    return x->arrived_at != y->arrived_at ? (x->arrived_at < y->arrived_at ? 1 : -1)
-                                          : strcmp(x->ticket, y->ticket);
+    if (x->arrived_at != y->arrived_at) {
+        return x->arrived_at < y->arrived_at ? 1 : -1;
+    }
+    return strcmp(x->ticket, y->ticket);
 }
 
 /* Appends a `struct untaken` for each request that is like `sort`. */

@@ -52,10 +52,15 @@ static void decide(struct application *a)
          member_may(member.role, RIGHT_THINGS, &(struct right_matter){.is_of_station = true}));
     bool is_in_force =
         card_find(a->store, row_text(a->body.json, "card"), a->judged_at) == CARD_IN_FORCE;
-    verdict_set_by_hub(a, !may                  ? REASON_NO_RIGHT
-                          : a->envelope == NULL ? REASON_BAD_BODY
-                          : !is_in_force        ? REASON_NO_CARD
-                                                : REASON_NONE);
+    enum reason reason = REASON_NONE;
+    if (!may) {
+        reason = REASON_NO_RIGHT;
+    } else if (a->envelope == NULL) {
+        reason = REASON_BAD_BODY;
+    } else if (!is_in_force) {
+        reason = REASON_NO_CARD;
+    }
+    verdict_set_by_hub(a, reason);
 }
 
 static void apply(struct application *a)
@@ -98,9 +103,13 @@ static bool show(struct ledger_call *call)
     }
     number_show(ticket, number);
     ledger_title(call, LT(call, MSG_CARD_LINK_TITLE), LF(call, MSG_STAFF_SLIP_NUMBER, number));
-    call->page.up = !rights.is_booking ? LP(call, LEDGER_TO_MATTER "%s", ticket)
-                    : call->is_browser ? LP(call, LEDGER_TO_WEB "/slip/%s", ticket)
-                                       : LEDGER_TO_GUESTS;
+    if (!rights.is_booking) {
+        call->page.up = LP(call, LEDGER_TO_MATTER "%s", ticket);
+    } else if (call->is_browser) {
+        call->page.up = LP(call, LEDGER_TO_WEB "/slip/%s", ticket);
+    } else {
+        call->page.up = LEDGER_TO_GUESTS;
+    }
     if (call->keys == NULL || !card_link_is_offered(call->store, ticket)) {
         ledger_note(call, OUTLINE_CAUTION,
                     LT(call, call->keys == NULL ? MSG_CARDS_OFFLINE : MSG_CARD_LINK_HIDDEN), NULL);

@@ -146,10 +146,12 @@ static struct ledger_option describe(struct ledger_call *call, const char *card,
     const char *name = read_name(call, card);
     instant at = db_int(call->store->db, 0, "SELECT made_at FROM card WHERE id = ?1", "s", card);
     bool works = card_find(call->store, card, call->now) == CARD_IN_FORCE;
+    const char *label = LT(call, MSG_CARDS_ENDED);
+    if (works) {
+        label = name[0] == '\0' ? LT(call, MSG_CARDS_UNNAMED) : LF(call, MSG_CARDS_NAMED, name);
+    }
     return (struct ledger_option){.id = card,
-                                  .label = !works            ? LT(call, MSG_CARDS_ENDED)
-                                           : name[0] == '\0' ? LT(call, MSG_CARDS_UNNAMED)
-                                                             : LF(call, MSG_CARDS_NAMED, name),
+                                  .label = label,
                                   .line =
                                       LF(call, line, text_date_year(call->arena, call->lang, at),
                                          text_clock(call->arena, at))};

@@ -46,14 +46,19 @@ static void set_state(struct ticket_builder *b)
     bool is_offered = b->booking == BOOKING_STATUS_OFFERED;
     const char *words = booking_say(
         b->lang, is_offered && b->reading->is_pending ? BOOKING_STATUS_PROVISIONAL : b->booking);
-    b->out->state = find_note(b->view, op_kind_word(OP_COLLECT)) != NULL ? SAY(b, MSG_NAMED_OUT)
-                    : words != NULL                                      ? words
-                                                                         : b->view->state;
+    if (find_note(b->view, op_kind_word(OP_COLLECT)) != NULL) {
+        b->out->state = SAY(b, MSG_NAMED_OUT);
+    } else {
+        b->out->state = words != NULL ? words : b->view->state;
+    }
     b->out->is_open = booking_is_open(b->booking);
-    b->out->tone = b->booking == BOOKING_STATUS_CALLED_OFF        ? TICKET_BAD
-                   : booking_has_place(b->booking) && !is_offered ? TICKET_GOOD
-                   : b->out->is_open                              ? TICKET_WARNING
-                                                                  : TICKET_PLAIN;
+    if (b->booking == BOOKING_STATUS_CALLED_OFF) {
+        b->out->tone = TICKET_BAD;
+    } else if (booking_has_place(b->booking) && !is_offered) {
+        b->out->tone = TICKET_GOOD;
+    } else {
+        b->out->tone = b->out->is_open ? TICKET_WARNING : TICKET_PLAIN;
+    }
     b->out->icon = b->booking == BOOKING_STATUS_OVER ? "calendar" : icons[b->out->tone];
     if (b->view->rank > 0 && b->out->is_open) {
         b->out->remark =
@@ -85,9 +90,12 @@ static void add_changes(struct ticket_builder *b)
     const struct ticket_view *view = b->view;
     const struct catalogue *catalogue = b->reading->catalogue;
     const char *why = say_reason(b, catalogue_session_why(catalogue, view->session));
-    const char *was = view->was_at != 0    ? ticket_say_time(b, view->was_at, 0)
-                      : view->turn_at == 0 ? find_note(view, "resized")
-                                           : NULL; /* The session's end does not concern her. */
+    const char *was = NULL;
+    if (view->was_at != 0) {
+        was = ticket_say_time(b, view->was_at, 0);
+    } else if (view->turn_at == 0) { /* The session's end does not concern a time slot's holder. */
+        was = find_note(view, "resized");
+    }
     if (was != NULL && !str_equal(was, text_span(b->arena, view->starts_at, view->ends_at))) {
         ticket_add_notice(b, TICKET_WARNING, "alert", SAY_WITH(b, MSG_TICKET_MOVED, was), why);
         why = NULL;
@@ -109,11 +117,17 @@ static void add_facts(struct ticket_builder *b)
     bool is_off = booking_is_cancelled(b->booking), has_turn = view->turn_at != 0 && !is_off;
     instant at = own_time_find(b->reading->catalogue, BOOKED_TIME(view)).comes_at;
     bool is_ahead = b->out->is_open && at > b->now;
-    enum msg label = is_off ? MSG_TICKET_WAS : has_turn ? MSG_BOOKED_TURN : MSG_FIELD_WHEN;
+    enum msg label = MSG_FIELD_WHEN;
+    if (is_off) {
+        label = MSG_TICKET_WAS;
+    } else if (has_turn) {
+        label = MSG_BOOKED_TURN;
+    }
+    instant until = has_turn ? 0 : view->ends_at;
     ticket_add_line(b, (struct ticket_line){
                            LINE_TIME, "calendar", SAY(b, label),
                            at == 0 ? text_day(b->arena, b->lang, view->starts_at)
-                                   : ticket_say_time(b, at, has_turn ? 0 : view->ends_at),
+                                   : ticket_say_time(b, at, until),
                            .left = is_ahead ? text_left(b->arena, b->lang, at, b->now) : NULL});
     if (at == 0 && b->out->is_open) {
         ticket_add_notice(b, TICKET_PLAIN, "clock", SAY(b, MSG_OWN_TIME_OPEN),

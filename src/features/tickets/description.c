@@ -119,8 +119,10 @@ static const char *say_usual_next(const struct ticket_builder *b)
     const char *state =
         is_request ? request_told_word(&b->view->status) : booking_status_word(b->booking);
     const char *here = b->reading->may_move ? text_word(b->lang, "phones_next", state) : NULL;
-    return here != NULL ? here
-                        : text_word(b->lang, is_request ? "page_request" : "page_booking", state);
+    if (here != NULL) {
+        return here;
+    }
+    return text_word(b->lang, is_request ? "page_request" : "page_booking", state);
 }
 
 const struct ticket_description *ticket_describe(const struct ticket_reading *reading)

@@ -63,9 +63,11 @@ static instant find_in_limit(const struct ticket_view *view, enum op_kind wanted
     bool is_first = is_first_limit(view);
     for (size_t i = 0; i < view->events_len; i++) {
         int kind = op_kind_parse(view->events[i].kind);
-        at = kind == OP_REOPEN || (kind == OP_RECLASSIFY && !is_first) ? 0
-             : kind == (int)wanted && at == 0                          ? view->events[i].at
-                                                                       : at;
+        if (kind == OP_REOPEN || (kind == OP_RECLASSIFY && !is_first)) {
+            at = 0;
+        } else if (kind == (int)wanted && at == 0) {
+            at = view->events[i].at;
+        }
     }
     return at;
 }
@@ -97,7 +99,10 @@ static instant find_arrival(const struct ticket_builder *b)
     bool counts = urgency != NULL &&
                   (urgency->is_arrival || (was_arrival_kept(b) && is_first_limit(b->view)));
     instant came_at = counts ? find_in_limit(b->view, OP_WORK) : 0;
-    return b->limit.is_replaced ? 0 : came_at != 0 ? came_at : b->answered_at;
+    if (b->limit.is_replaced) {
+        return 0;
+    }
+    return came_at != 0 ? came_at : b->answered_at;
 }
 
 /* A helper cannot bring her gift during a closure. If her time ends before staff are back, she has
@@ -326,10 +331,13 @@ static void add_due(struct ticket_builder *b)
 static enum msg label_closing(const struct request_status *status)
 {
     bool is_ended = status->is_claim_over || status->is_referred || status->is_unrated;
-    return status->state == REQUEST_WITHDRAWN ? MSG_PHONES_WITHDRAWN_AT
-           : status->state != REQUEST_REFUSED ? MSG_PAGE_CLOSED
-           : is_ended                         ? MSG_PHONES_ENDED_AT
-                                              : MSG_PHONES_REFUSED_AT;
+    if (status->state == REQUEST_WITHDRAWN) {
+        return MSG_PHONES_WITHDRAWN_AT;
+    }
+    if (status->state != REQUEST_REFUSED) {
+        return MSG_PAGE_CLOSED;
+    }
+    return is_ended ? MSG_PHONES_ENDED_AT : MSG_PHONES_REFUSED_AT;
 }
 
 const char *ticket_find_face(int rating)
@@ -351,9 +359,13 @@ void ticket_build_request(struct ticket_builder *b)
     b->replied_at = find_early_reply(b);
     b->out->is_answered = is_answered(b);
     b->out->is_reworded = own != NULL;
-    b->out->state = b->out->is_answered ? SAY(b, MSG_TICKET_REPLIED)
-                    : own != NULL       ? text_in(own->name, b->lang)
-                                        : request_say(b->lang, status, TOLD_RESIDENT);
+    if (b->out->is_answered) {
+        b->out->state = SAY(b, MSG_TICKET_REPLIED);
+    } else if (own != NULL) {
+        b->out->state = text_in(own->name, b->lang);
+    } else {
+        b->out->state = request_say(b->lang, status, TOLD_RESIDENT);
+    }
     b->out->next = say_next(b, own);
     b->out->is_open = (status->is_unrated ? request_is_open : request_is_current)(status->state);
     b->out->is_timed = has_times && !b->limit.is_open_ended;

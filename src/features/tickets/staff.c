@@ -102,7 +102,10 @@ enum op_kind ticket_choose_main_move(const struct request_status *status, bool m
                                      bool may_complete)
 {
     bool is_early = status->passed == PASSED_ON || status->passed == PASSED_ACCEPTED;
-    return may_take ? OP_TAKE : may_complete && !is_early ? OP_DONE : OP_KIND_COUNT;
+    if (may_take) {
+        return OP_TAKE;
+    }
+    return may_complete && !is_early ? OP_DONE : OP_KIND_COUNT;
 }
 
 static void add_moves(const struct staff_reading *reading, const json_t *matter,

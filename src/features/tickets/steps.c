@@ -71,10 +71,12 @@ static bool is_news(const struct ticket_view *view, const struct ticket_event *e
 
 static const char *name_event(const struct ticket_builder *b, const struct ticket_event *event)
 {
-    const char *helped =
-        !b->reading->is_kept ? helped_event_words(b->arena, b->lang, event->kind, event->helper)
-        : event->helper[0] != '\0' ? text_word(b->lang, "helped_event", event->kind)
-                                   : NULL;
+    const char *helped = NULL;
+    if (!b->reading->is_kept) {
+        helped = helped_event_words(b->arena, b->lang, event->kind, event->helper);
+    } else if (event->helper[0] != '\0') {
+        helped = text_word(b->lang, "helped_event", event->kind);
+    }
     if (helped != NULL) {
         return helped;
     }
@@ -162,9 +164,9 @@ static struct ticket_step *add_step(struct ticket_builder *b, const char *event,
 {
     const struct wording_step *own = wording_find_event(b->wording, event);
     struct ticket_step *step = &b->out->progress[b->out->progress_n++];
-    *step = (struct ticket_step){own != NULL ? text_in(own->name, b->lang)
-                                             : SAY(b, is_reached ? done : ahead),
-                                 "", .is_own = own != NULL};
+    enum msg usual_name = is_reached ? done : ahead;
+    *step = (struct ticket_step){own != NULL ? text_in(own->name, b->lang) : SAY(b, usual_name), "",
+                                 .is_own = own != NULL};
     for (size_t i = 0; is_reached && i < b->view->events_len; i++) {
         const struct ticket_event *one = &b->view->events[i];
         step->at = str_equal(one->kind, event) && one->at >= b->limit.began_at ? one->at : step->at;
