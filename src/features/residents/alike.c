@@ -38,10 +38,13 @@ enum likeness_kind alike_compare(const struct listing_row *a, const struct listi
     if (!shares_name) {
         return shares_phone && shares_door(a, b) ? ALIKE_BUT_FOR_NAME : ALIKE_NOT;
     }
-    return shares_birth        ? ALIKE_NAME_AND_BIRTH
-           : shares_phone      ? ALIKE_NAME_AND_PHONE
-           : shares_door(a, b) ? ALIKE_NAME_AND_DOOR
-                               : ALIKE_NOT;
+    if (shares_birth) {
+        return ALIKE_NAME_AND_BIRTH;
+    }
+    if (shares_phone) {
+        return ALIKE_NAME_AND_PHONE;
+    }
+    return shares_door(a, b) ? ALIKE_NAME_AND_DOOR : ALIKE_NOT;
 }
 
 const char *alike_say(enum likeness_kind kind, enum lang lang)

@@ -4,30 +4,43 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "lib/db/columns.h"
 
 /* A running import writes many times a second. */
 enum { SILENT_S = 10 };
 
 /* ---- reading ---- */
 
-#define RUN_COLUMNS                                                                                \
-    "SELECT id, station, batch, by, undone_by, at, last_at, state, total, done FROM import_run "
+#define RUN_COLUMNS(FIRST, NEXT)                                                                   \
+    FIRST(RUN_COLUMN_ID, "id")                                                                     \
+    NEXT(RUN_COLUMN_STATION, "station")                                                            \
+    NEXT(RUN_COLUMN_BATCH, "batch")                                                                \
+    NEXT(RUN_COLUMN_BY, "by")                                                                      \
+    NEXT(RUN_COLUMN_UNDONE_BY, "undone_by")                                                        \
+    NEXT(RUN_COLUMN_AT, "at")                                                                      \
+    NEXT(RUN_COLUMN_LAST_AT, "last_at")                                                            \
+    NEXT(RUN_COLUMN_STATE, "state")                                                                \
+    NEXT(RUN_COLUMN_TOTAL, "total")                                                                \
+    NEXT(RUN_COLUMN_DONE, "done")
+enum { COLUMNS_NUMBERED(RUN_COLUMNS) };
+
+#define SELECT_RUNS "SELECT " COLUMNS_SQL(RUN_COLUMNS) " FROM import_run "
 
 static struct import_run read_run(struct query *query)
 {
     static const char *const states[IMPORT_STATES] = {"open", "partial", "done", "undoing",
                                                       "undone"};
-    struct import_run run = {.at = query_int(query, 5),
-                             .last_at = query_int(query, 6),
-                             .total = query_int(query, 8),
-                             .done = query_int(query, 9)};
-    str_copy(run.id, sizeof run.id, query_text(query, 0));
-    str_copy(run.station, sizeof run.station, query_text(query, 1));
-    str_copy(run.batch, sizeof run.batch, query_text(query, 2));
-    str_copy(run.by, sizeof run.by, query_text(query, 3));
-    str_copy(run.undone_by, sizeof run.undone_by, query_text(query, 4));
+    struct import_run run = {.at = query_int(query, RUN_COLUMN_AT),
+                             .last_at = query_int(query, RUN_COLUMN_LAST_AT),
+                             .total = query_int(query, RUN_COLUMN_TOTAL),
+                             .done = query_int(query, RUN_COLUMN_DONE)};
+    str_copy(run.id, sizeof run.id, query_text(query, RUN_COLUMN_ID));
+    str_copy(run.station, sizeof run.station, query_text(query, RUN_COLUMN_STATION));
+    str_copy(run.batch, sizeof run.batch, query_text(query, RUN_COLUMN_BATCH));
+    str_copy(run.by, sizeof run.by, query_text(query, RUN_COLUMN_BY));
+    str_copy(run.undone_by, sizeof run.undone_by, query_text(query, RUN_COLUMN_UNDONE_BY));
     for (int state = 0; state < IMPORT_STATES; state++) {
-        if (str_equal(states[state], query_text(query, 7))) {
+        if (str_equal(states[state], query_text(query, RUN_COLUMN_STATE))) {
             run.state = (enum import_state)state;
         }
     }
@@ -36,7 +49,7 @@ static struct import_run read_run(struct query *query)
 
 bool import_run_find(struct store *store, const char *id, struct import_run *out)
 {
-    struct query *query = db_query(store->db, RUN_COLUMNS "WHERE id = ?1", "s", id);
+    struct query *query = db_query(store->db, SELECT_RUNS "WHERE id = ?1", "s", id);
     if (!query_next(query)) {
         return false;
     }
@@ -53,7 +66,7 @@ size_t import_run_list(struct store *store, const char *station, struct arena *a
     size_t n = 0;
     *out = arena_array(arena, most, sizeof **out);
     struct query *query = db_query(
-        store->db, RUN_COLUMNS "WHERE station = ?1 ORDER BY at DESC, last_op DESC", "s", station);
+        store->db, SELECT_RUNS "WHERE station = ?1 ORDER BY at DESC, last_op DESC", "s", station);
     while (n < most && query_next(query)) {
         (*out)[n++] = read_run(query);
     }

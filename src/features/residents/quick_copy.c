@@ -11,6 +11,7 @@
 #include "core/pages/ledger.h"
 #include "core/parse/person_name.h"
 #include "core/store/internal.h"
+#include "lib/db/columns.h"
 #include "lib/db/rehearsal.h"
 
 /* Of one call of quick_copy_catch_up, which kiosks wait for. */
@@ -20,10 +21,9 @@ enum { LOOKED_AT_MOST = 1000, OPENED_MOST = 100 };
 
 /* A copy is these texts in this order, each with its NUL. */
 #define FIELDS(details)                                                                            \
-    {                                                                                              \
-        &(details)->name, &(details)->phone, &(details)->unit, &(details)->room, &(details)->born, \
-            &(details)->sex, &(details)->classes, &(details)->contact, &(details)->contact_phone   \
-    }
+    {&(details)->name,    &(details)->phone,   &(details)->unit,                                   \
+     &(details)->room,    &(details)->born,    &(details)->sex,                                    \
+     &(details)->classes, &(details)->contact, &(details)->contact_phone}
 
 /* ---- marks ---- */
 
@@ -62,25 +62,36 @@ bool quick_copy_find_marks(struct store *store, int64_t op, struct person_marks 
 /* The id of the entry that the op `o` has made or corrected. */
 #define ENTRY_ID "coalesce(nullif(o.body ->> 'person', ''), lower(hex(o.id)))"
 
+#define FORMER_COLUMNS(FIRST, NEXT)                                                                \
+    FIRST(FORMER_COLUMN_PERSON, "coalesce(m.kept, " ENTRY_ID ")")                                  \
+    NEXT(FORMER_COLUMN_HOME_MARK, "c.home_mark")                                                   \
+    NEXT(FORMER_COLUMN_BIRTH_MARK, "c.birth_mark")                                                 \
+    NEXT(FORMER_COLUMN_ESTATE, "o.body ->> 'estate'")                                              \
+    NEXT(FORMER_COLUMN_BUILDING, "CAST(o.body ->> 'building' AS INTEGER)")                         \
+    NEXT(FORMER_COLUMN_OP_ID, "lower(hex(o.id))")
+enum { COLUMNS_NUMBERED(FORMER_COLUMNS) };
+#define SELECT_FORMER_COLUMNS "SELECT " COLUMNS_SQL(FORMER_COLUMNS)
+
 struct lookup quick_copy_index_former(struct store *store, struct arena *arena)
 {
     enum { USUAL_COUNT = 4096 };
     struct lookup index = lookup_make(arena, USUAL_COUNT);
     struct query *row =
         db_query(store->db,
-                 "SELECT coalesce(m.kept, " ENTRY_ID "), c.home_mark, c.birth_mark,"
-                 " o.body ->> 'estate', CAST(o.body ->> 'building' AS INTEGER), lower(hex(o.id))"
+                 SELECT_FORMER_COLUMNS
                  " FROM resident_copy c JOIN op o ON o.n = c.op"
                  " LEFT JOIN resident_merged m ON m.id = " ENTRY_ID
                  " WHERE NOT EXISTS (SELECT 1 FROM resident r WHERE r.op > 0 AND r.op = c.op)",
                  "");
     while (query_next(row)) {
         struct former_marks *one = arena_alloc(arena, sizeof *one);
-        *one = (struct former_marks){{(uint32_t)query_int(row, 1), (uint32_t)query_int(row, 2)},
-                                     arena_strdup(arena, query_text(row, 3)),
-                                     (int32_t)query_int(row, 4),
-                                     str_equal(query_text(row, 0), query_text(row, 5))};
-        lookup_add(&index, hash_part(HASH_BEGIN, query_text(row, 0)), one);
+        *one = (struct former_marks){
+            {(uint32_t)query_int(row, FORMER_COLUMN_HOME_MARK),
+             (uint32_t)query_int(row, FORMER_COLUMN_BIRTH_MARK)},
+            arena_strdup(arena, query_text(row, FORMER_COLUMN_ESTATE)),
+            (int32_t)query_int(row, FORMER_COLUMN_BUILDING),
+            str_equal(query_text(row, FORMER_COLUMN_PERSON), query_text(row, FORMER_COLUMN_OP_ID))};
+        lookup_add(&index, hash_part(HASH_BEGIN, query_text(row, FORMER_COLUMN_PERSON)), one);
     }
     return index;
 }

@@ -153,10 +153,13 @@ static void judge(struct application *a)
     struct member by;
     bool may =
         a->context->member == NULL || (right_signer(a, &by) && admin_may(&by, a->body.station));
-    verdict_set_by_hub(a, !may                        ? REASON_NO_RIGHT
-                          : !is_hub(a->store)         ? REASON_NONE
-                          : a->kind == OP_WARDEN_LINK ? judge_link(a)
-                                                      : judge_pass(a));
+    enum reason reason = REASON_NONE;
+    if (!may) {
+        reason = REASON_NO_RIGHT;
+    } else if (is_hub(a->store)) {
+        reason = a->kind == OP_WARDEN_LINK ? judge_link(a) : judge_pass(a);
+    }
+    verdict_set_by_hub(a, reason);
 }
 
 /* ---- effects ---- */

@@ -12,6 +12,7 @@
 #include "core/store/internal.h"
 #include "core/store/records/promised.h"
 #include "features/care/concern.h"
+#include "lib/db/columns.h"
 
 enum { CLOSED_SHOWN_S = 7 * DAY_S };
 
@@ -35,6 +36,15 @@ struct warden_elder warden_open_elder(const struct warden_reader *reader,
         .phone = details.phone};
 }
 
+#define VISIT_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(VISIT_COLUMN_ID, "id")                                                                   \
+    NEXT(VISIT_COLUMN_RESULT, "result")                                                            \
+    NEXT(VISIT_COLUMN_AT, "at")                                                                    \
+    NEXT(VISIT_COLUMN_DAY, "day")                                                                  \
+    NEXT(VISIT_COLUMN_MEMBER, "member")
+enum { COLUMNS_NUMBERED(VISIT_COLUMNS) };
+#define SELECT_VISIT_COLUMNS "SELECT " COLUMNS_SQL(VISIT_COLUMNS)
+
 struct warden_visits warden_find_visits(const struct warden_reader *reader, const char *warden,
                                         const struct care_file *file)
 {
@@ -51,21 +61,26 @@ struct warden_visits warden_find_visits(const struct warden_reader *reader, cons
         .next_on = due != NULL ? due->day : 0};
     struct query *last = db_query(
         reader->store->db,
-        "SELECT id, result, at, day, member FROM care_entry WHERE person = ?1"
+        SELECT_VISIT_COLUMNS
+        " FROM care_entry WHERE person = ?1"
         " AND undone = '' AND result NOT IN('open', 'shut', 'unseen', 'unanswered', 'later',"
         " 'unreached', 'going', 'planned')"
         " ORDER BY day DESC, at DESC, turn DESC LIMIT 1",
         "s", file->person.id);
     if (query_next(last)) {
-        int result = care_result_parse(query_text(last, 1));
+        int result = care_result_parse(query_text(last, VISIT_COLUMN_RESULT));
         if (result == CARE_NO_ANSWER) {
-            day_number day = (day_number)query_int(last, 3);
-            visits.has_only_day = day_of_instant(query_int(last, 2)) != day;
-            visits.knocked_at = visits.has_only_day ? instant_of_day(day, 0) : query_int(last, 2);
-        } else if (result == CARE_SEEN && query_int(last, 3) == today && !visits.has_alert) {
-            visits.seen_at = query_int(last, 2);
+            day_number day = (day_number)query_int(last, VISIT_COLUMN_DAY);
+            visits.has_only_day = day_of_instant(query_int(last, VISIT_COLUMN_AT)) != day;
+            visits.knocked_at =
+                visits.has_only_day ? instant_of_day(day, 0) : query_int(last, VISIT_COLUMN_AT);
+        } else if (result == CARE_SEEN && query_int(last, VISIT_COLUMN_DAY) == today &&
+                   !visits.has_alert) {
+            visits.seen_at = query_int(last, VISIT_COLUMN_AT);
             str_copy(visits.own_entry, sizeof visits.own_entry,
-                     str_equal(query_text(last, 4), warden) ? query_text(last, 0) : "");
+                     str_equal(query_text(last, VISIT_COLUMN_MEMBER), warden)
+                         ? query_text(last, VISIT_COLUMN_ID)
+                         : "");
         }
         query_end(last);
     }

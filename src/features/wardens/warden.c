@@ -108,10 +108,15 @@ enum status warden_assign(struct store *store, const struct member *by, const ch
     struct member account;
     struct buf body = {0};
     json_t *json = json_loads(wanted, 0, NULL);
-    *refusal = !find_warden(store, warden, &account)        ? ADMIN_ENDED
-               : !admin_may_now(store, by, account.station) ? ADMIN_NO_RIGHT
-               : !is_good_charge(store, &account, json)     ? ADMIN_WARDEN_CHARGE
-                                                            : ADMIN_ALLOWED;
+    if (!find_warden(store, warden, &account)) {
+        *refusal = ADMIN_ENDED;
+    } else if (!admin_may_now(store, by, account.station)) {
+        *refusal = ADMIN_NO_RIGHT;
+    } else if (!is_good_charge(store, &account, json)) {
+        *refusal = ADMIN_WARDEN_CHARGE;
+    } else {
+        *refusal = ADMIN_ALLOWED;
+    }
     json_decref(json);
     if (*refusal != ADMIN_ALLOWED) {
         return db_status(store->db);
@@ -299,9 +304,12 @@ static void report_effect(struct application *a)
     (void)member_find_any(a->store, a->body.by, &warden);
     warden_find_charge(a->store, &warden, &charge);
     bool has_file = care_file_find(a->store, person, &file);
-    const char *grid = has_file                ? file.person.grid
-                       : charge.estate != NULL ? charge.estate->grid
-                                               : "";
+    const char *grid = "";
+    if (has_file) {
+        grid = file.person.grid;
+    } else if (charge.estate != NULL) {
+        grid = charge.estate->grid;
+    }
     filed.kind = OP_FILE;
     str_copy(filed.body.grid, sizeof filed.body.grid, grid);
     make_number(a, filed.body.ticket);

@@ -12,6 +12,7 @@
 #include "core/store/internal.h"
 #include "features/residents/pages.h"
 #include "features/residents/pick.h"
+#include "lib/db/columns.h"
 
 enum { REMINDED_DAYS = 7 };
 
@@ -69,9 +70,20 @@ const char *import_words_undo(struct ledger_call *call, const struct import_run 
     return has_later ? LP(call, "%s %s", text, LT(call, MSG_IMPORTS_UNDO_LATER)) : text;
 }
 
+#define KEPT_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(KEPT_COLUMN_KIND, "r.kind")                                                              \
+    NEXT(KEPT_COLUMN_SUBJECT, "r.subject")                                                         \
+    NEXT(KEPT_COLUMN_ESTATE, "r.estate")                                                           \
+    NEXT(KEPT_COLUMN_OP, "r.op")                                                                   \
+    NEXT(KEPT_COLUMN_LABEL,                                                                        \
+         "coalesce((o.body ->> 'date') || ' ' || (o.body ->> 'title'), r.subject)")
+enum { COLUMNS_NUMBERED(KEPT_COLUMNS) };
+#define SELECT_KEPT_COLUMNS "SELECT " COLUMNS_SQL(KEPT_COLUMNS)
+
 static struct outline_part kept_row(struct ledger_call *call, struct query *query)
 {
-    const char *kind = query_text(query, 0), *subject = query_text(query, 1);
+    const char *kind = query_text(query, KEPT_COLUMN_KIND);
+    const char *subject = query_text(query, KEPT_COLUMN_SUBJECT);
     struct outline_part part = {.kind = OUTLINE_ROW, .line = LT(call, MSG_IMPORTS_KEPT_CHANGED)};
     struct person person;
     int64_t number = 0;
@@ -83,16 +95,17 @@ static struct outline_part kept_row(struct ledger_call *call, struct query *quer
         part.go = LP(call, PEOPLE_PERSON "/%s", person.id);
         if (erasure_bars_person(call->store, person.id)) {
             part.line = LT(call, MSG_RIGHTS_STATE_ERASED);
-        } else if (person.op == query_int(query, 3)) {
+        } else if (person.op == query_int(query, KEPT_COLUMN_OP)) {
             part.line =
                 LT(call, str_equal(kind, "new") ? MSG_IMPORTS_KEPT_USED : MSG_IMPORTS_KEPT_LATE);
         }
     } else if (str_equal(kind, "building") &&
                str_to_int(strrchr(subject, '/') + 1, 0, INT32_MAX, &number)) {
-        part.label = people_building_words(call->catalogue, call->lang, query_text(query, 2),
-                                           (int32_t)number, call->arena);
+        part.label = people_building_words(call->catalogue, call->lang,
+                                           query_text(query, KEPT_COLUMN_ESTATE), (int32_t)number,
+                                           call->arena);
     } else {
-        part.label = arena_strdup(call->arena, query_text(query, 4));
+        part.label = arena_strdup(call->arena, query_text(query, KEPT_COLUMN_LABEL));
     }
     return part;
 }
@@ -104,8 +117,7 @@ size_t import_words_kept(struct ledger_call *call, const struct import_run *run,
     *out = arena_array(call->arena, most, sizeof **out);
     struct query *query = db_query(
         call->store->db,
-        "SELECT r.kind, r.subject, r.estate, r.op,"
-        " coalesce((o.body ->> 'date') || ' ' || (o.body ->> 'title'), r.subject)"
+        SELECT_KEPT_COLUMNS
         " FROM import_row r JOIN op o ON o.n = r.op WHERE r.import = ?1 AND r.state = 'kept'"
         " ORDER BY r.op LIMIT ?2 OFFSET ?3",
         "sii", run->id, (int64_t)most, (int64_t)from);

@@ -9,6 +9,7 @@
 #include "core/store/internal.h"
 #include "features/residents/enter.h"
 #include "features/residents/import_log.h"
+#include "lib/db/columns.h"
 
 enum { SLICE_ROWS = 300 };
 
@@ -58,9 +59,9 @@ void import_undo_judge(struct application *a)
     } else if (is_hub(a->store)) {
         bool is_known = import_run_find(a->store, row_text(a->body.json, "undo"), &run) &&
                         str_equal(run.station, a->body.station);
-        reason = is_known
-                     ? import_undo_why_not(a->store, &run, is_signed ? &member : NULL, a->judged_at)
-                     : REASON_NOT_ALLOWED_NOW;
+        const struct member *signer = is_signed ? &member : NULL;
+        reason = is_known ? import_undo_why_not(a->store, &run, signer, a->judged_at)
+                          : REASON_NOT_ALLOWED_NOW;
     }
     verdict_set_by_hub(a, reason);
 }
@@ -144,21 +145,32 @@ static bool revert_row(struct application *a, const struct import_run *run, cons
     return !row->is_used;
 }
 
+#define ROW_COLUMNS(FIRST, NEXT)                                                                   \
+    FIRST(ROW_COLUMN_OP, "op")                                                                     \
+    NEXT(ROW_COLUMN_WAS_OP, "was_op")                                                              \
+    NEXT(ROW_COLUMN_KIND, "kind")                                                                  \
+    NEXT(ROW_COLUMN_SUBJECT, "subject")                                                            \
+    NEXT(ROW_COLUMN_WAS, "was")                                                                    \
+    NEXT(ROW_COLUMN_IS_USED, "is_used")
+enum { COLUMNS_NUMBERED(ROW_COLUMNS) };
+#define SELECT_ROW_COLUMNS "SELECT " COLUMNS_SQL(ROW_COLUMNS)
+
 static bool next_row(struct store *store, const char *id, struct arena *arena, struct row *out)
 {
-    struct query *query = db_query(store->db,
-                                   "SELECT op, was_op, kind, subject, was, is_used FROM import_row"
-                                   " WHERE import = ?1 AND state = 'in' ORDER BY op DESC LIMIT 1",
-                                   "s", id);
+    struct query *query =
+        db_query(store->db,
+                 SELECT_ROW_COLUMNS " FROM import_row"
+                                    " WHERE import = ?1 AND state = 'in' ORDER BY op DESC LIMIT 1",
+                 "s", id);
     if (!query_next(query)) {
         return false;
     }
-    *out = (struct row){.op = query_int(query, 0),
-                        .was_op = query_int(query, 1),
-                        .kind = arena_strdup(arena, query_text(query, 2)),
-                        .subject = arena_strdup(arena, query_text(query, 3)),
-                        .was = arena_strdup(arena, query_text(query, 4)),
-                        .is_used = query_int(query, 5) != 0};
+    *out = (struct row){.op = query_int(query, ROW_COLUMN_OP),
+                        .was_op = query_int(query, ROW_COLUMN_WAS_OP),
+                        .kind = arena_strdup(arena, query_text(query, ROW_COLUMN_KIND)),
+                        .subject = arena_strdup(arena, query_text(query, ROW_COLUMN_SUBJECT)),
+                        .was = arena_strdup(arena, query_text(query, ROW_COLUMN_WAS)),
+                        .is_used = query_int(query, ROW_COLUMN_IS_USED) != 0};
     query_end(query);
     return true;
 }
