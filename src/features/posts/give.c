@@ -115,9 +115,10 @@ static const char *describe_receiver(struct ledger_call *call, const struct memb
             names[n++] = text_in(call->catalogue->grids[i].name, call->lang);
         }
     }
-    return n > 0           ? text_join(call->arena, call->lang, names, n)
-           : is_nobody(to) ? NULL
-                           : text_word(call->lang, "counter_role", member_role_word(to->role));
+    if (n > 0) {
+        return text_join(call->arena, call->lang, names, n);
+    }
+    return is_nobody(to) ? NULL : text_word(call->lang, "counter_role", member_role_word(to->role));
 }
 
 const char *posts_find_obstacle(struct ledger_call *call, const struct member *to,

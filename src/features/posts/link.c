@@ -37,6 +37,17 @@ static size_t list_cards(const struct roster_view *view, struct warden_links war
     return n;
 }
 
+static const char *find_stored_answer(const struct warden_link *link)
+{
+    if (!link->is_answered) {
+        return NULL;
+    }
+    if (link->has_left) {
+        return HAS_LEFT;
+    }
+    return link->card[0] != '\0' ? link->card : NO_CARD;
+}
+
 static void put_form(const struct roster_view *view, struct warden_links wardens,
                      const struct warden_link *link)
 {
@@ -45,10 +56,7 @@ static void put_form(const struct roster_view *view, struct warden_links wardens
     size_t n = list_cards(view, wardens, link, options);
     options[n++] = (struct ledger_option){.id = NO_CARD, .label = LT(call, MSG_POSTS_LINK_NONE)};
     options[n++] = (struct ledger_option){.id = HAS_LEFT, .label = LT(call, MSG_POSTS_LINK_LEFT)};
-    const char *stored = !link->is_answered      ? NULL
-                         : link->has_left        ? HAS_LEFT
-                         : link->card[0] != '\0' ? link->card
-                                                 : NO_CARD;
+    const char *stored = find_stored_answer(link);
     ledger_form(call, MSG_POSTS_LINK, call->page.path);
     const char *card = ledger_field(
         call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,

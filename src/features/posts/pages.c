@@ -164,17 +164,32 @@ bool posts_find_whose(struct ledger_call *call, const char *id, const struct mem
     return is_station ? is_manager(call) : *whose != NULL;
 }
 
+static const char *say_standing(struct ledger_call *call, const struct member *account,
+                                bool is_here)
+{
+    if (!account->is_active) {
+        return LT(call, MSG_POSTS_ENDED);
+    }
+    if (!is_here) {
+        return LT(call, MSG_POSTS_MOVED);
+    }
+    if (warden_has_left(call->store, account->id)) {
+        return LT(call, MSG_POSTS_LEFT);
+    }
+    return name_role(call, account);
+}
+
 static bool show_account(struct ledger_call *call, const struct member *account)
 {
     struct mention_search search = begin_search(call);
     struct works works = work_list(call, account);
     bool is_here = catalogue_is_for(account->station, call->station);
-    ledger_title(call, account->name,
-                 !account->is_active                         ? LT(call, MSG_POSTS_ENDED)
-                 : !is_here                                  ? LT(call, MSG_POSTS_MOVED)
-                 : warden_has_left(call->store, account->id) ? LT(call, MSG_POSTS_LEFT)
-                                                             : name_role(call, account));
-    call->page.up = is_manager(call) ? "posts" : call->is_browser ? "shift" : LEDGER_TO_DESK;
+    ledger_title(call, account->name, say_standing(call, account, is_here));
+    if (is_manager(call)) {
+        call->page.up = "posts";
+    } else {
+        call->page.up = call->is_browser ? "shift" : LEDGER_TO_DESK;
+    }
     if (str_equal(call->args[2], "saved")) {
         ledger_note(call, OUTLINE_GOOD, LT(call, MSG_POSTS_SAVED), NULL);
     }
@@ -216,9 +231,16 @@ static bool show(struct ledger_call *call)
         whose = find_account(call, call->args[1]);
         return whose != NULL && show_account(call, whose);
     }
-    return is_manager(call) && (str_equal(word, "link")    ? posts_show_link(call)
-                                : str_equal(word, "staff") ? show_staff(call)
-                                                           : word[0] == '\0' && show_waiting(call));
+    if (!is_manager(call)) {
+        return false;
+    }
+    if (str_equal(word, "link")) {
+        return posts_show_link(call);
+    }
+    if (str_equal(word, "staff")) {
+        return show_staff(call);
+    }
+    return word[0] == '\0' && show_waiting(call);
 }
 
 static void offer(struct ledger_call *call)

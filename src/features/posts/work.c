@@ -315,13 +315,17 @@ struct outline_part work_make_row(struct ledger_call *call, struct work *work)
                                                  : LF(call, MSG_POSTS_FORMER_IS,
                                                       ledger_member_name(call, work->former));
     bool is_free = work->holder[0] == '\0';
+    const char *tag = NULL;
+    if (is_free) {
+        tag = LT(call, MSG_CARE_NO_STEWARD);
+    } else if (work->is_of_other_grid) {
+        tag = LT(call, MSG_POSTS_OTHER_GRID);
+    }
     return (struct outline_part){
         .kind = OUTLINE_ROW,
         .label = work->label,
         .line = care_join(call, care_join(call, work_name_kind(call, work), work->place), former),
-        .tag = is_free                  ? LT(call, MSG_CARE_NO_STEWARD)
-               : work->is_of_other_grid ? LT(call, MSG_POSTS_OTHER_GRID)
-                                        : NULL,
+        .tag = tag,
         .tone = is_free ? OUTLINE_CAUTION : OUTLINE_INFO,
         .is_personal = true};
 }

@@ -403,8 +403,8 @@ static const char *name_object(const json_t *object, enum lang lang)
 {
     const json_t *name = json_object_get(object, "name");
     name = name != NULL ? name : json_object_get(object, "title");
-    const char *own = json_is_string(name) ? json_string_value(name)
-                                           : row_text(name, lang == LANG_EN ? "en" : "zh");
+    const char *language = lang == LANG_EN ? "en" : "zh";
+    const char *own = json_is_string(name) ? json_string_value(name) : row_text(name, language);
     own = own[0] != '\0' ? own : row_text(name, "zh");
     return own[0] != '\0' ? own : row_text(object, "id");
 }

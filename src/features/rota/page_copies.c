@@ -95,6 +95,15 @@ static void remove_copies(struct page_edit *edit, const struct duty *duty)
     }
 }
 
+static const char *say_copied(struct ledger_call *call, const struct duty *duty,
+                              struct copied copied)
+{
+    if (!copied.has_phone) {
+        return LT(call, MSG_ROTA_COPIED_HOURS);
+    }
+    return LF(call, copied.has_hours ? MSG_ROTA_COPIED_BOTH : MSG_ROTA_COPIED_PHONE, duty->phone);
+}
+
 bool rota_show_copies(struct ledger_call *call)
 {
     enum { ASKED_MAX = 16 }; /* The reminder leads to the rest. */
@@ -107,14 +116,9 @@ bool rota_show_copies(struct ledger_call *call)
         struct copied copied = find_copied(call, duty);
         if (copied.has_hours || copied.has_phone) {
             duties[n] = duty;
-            options[n] = (struct ledger_option){
-                .id = rota_name_step(call, duty),
-                .label = rota_say_duty(call, duty),
-                .line =
-                    !copied.has_phone
-                        ? LT(call, MSG_ROTA_COPIED_HOURS)
-                        : LF(call, copied.has_hours ? MSG_ROTA_COPIED_BOTH : MSG_ROTA_COPIED_PHONE,
-                             duty->phone)};
+            options[n] = (struct ledger_option){.id = rota_name_step(call, duty),
+                                                .label = rota_say_duty(call, duty),
+                                                .line = say_copied(call, duty, copied)};
             all = LP(call, "%s,%s", all, options[n++].id);
         }
     }

@@ -55,13 +55,13 @@ static void add(struct ledger_call *call, struct candidates *all, const struct w
     }
     person = look_up(call, person);
     bool has_mobile = staff_phone_is_known(call->store, person.member);
+    enum msg workload = has_mobile ? MSG_ROTA_LOAD : MSG_ROTA_LOAD_NO_MOBILE;
     all->people[all->n] = person;
     all->options[all->n++] = (struct ledger_option){
         .id = id,
         .label = text_in(person.name, call->lang),
-        .line = has(cell, &person) ? LT(call, MSG_ROTA_HAS_IT)
-                                   : LF(call, has_mobile ? MSG_ROTA_LOAD : MSG_ROTA_LOAD_NO_MOBILE,
-                                        LN(call, shifts)),
+        .line =
+            has(cell, &person) ? LT(call, MSG_ROTA_HAS_IT) : LF(call, workload, LN(call, shifts)),
         .is_disabled = has(cell, &person) &&
                        (all->replaced == NULL || !rota_is_person_of(all->replaced, &person))};
 }
@@ -150,7 +150,10 @@ static enum rota_scope ask_scope(struct ledger_call *call, const struct week_cel
                               .width = 4,
                               .options = options,
                               .options_len = n});
-    return str_equal(id, "all") ? ROTA_ALL : str_equal(id, "weekly") ? ROTA_WEEKLY : ROTA_ONCE;
+    if (str_equal(id, "all")) {
+        return ROTA_ALL;
+    }
+    return str_equal(id, "weekly") ? ROTA_WEEKLY : ROTA_ONCE;
 }
 
 /* Returns the duty that the path names, if any, and offers the others. */
@@ -175,16 +178,21 @@ static const struct duty *choose_duty(struct ledger_call *call, const struct wee
     return chosen;
 }
 
+static const char *choose_phone(const struct duty *shift, const struct station *station)
+{
+    if (shift->phone[0] != '\0') {
+        return shift->phone;
+    }
+    bool is_by_phone =
+        shift->attends == DUTY_BY_PHONE || (shift->attends == DUTY_UNCHOSEN && shift->is_overnight);
+    return is_by_phone ? station->night_phone : station->phone;
+}
+
 static struct ledger_deed *publish(struct ledger_call *call, const struct rota_change *change)
 {
     const struct station *station = catalogue_find_station(call->catalogue, call->station);
     const char *name = text_in(change->person.name, call->lang);
-    const char *phone =
-        change->shift.phone[0] != '\0' ? change->shift.phone
-        : change->shift.attends == DUTY_BY_PHONE ||
-                (change->shift.attends == DUTY_UNCHOSEN && change->shift.is_overnight)
-            ? station->night_phone
-            : station->phone;
+    const char *phone = choose_phone(&change->shift, station);
     json_t *edits = rota_edit(call, change);
     if (json_array_size(edits) == 0) {
         ledger_field_error(call, "who", LT(call, MSG_ROTA_HAS_IT));

@@ -77,13 +77,15 @@ static struct outline_part describe_manned(struct ledger_call *call, const struc
     cell.duties = duties;
     cell.n = n;
     const char *hours = rota_say_cell(call, &cell, duties[0]);
-    return (struct outline_part){
-        .kind = OUTLINE_CELL,
-        .label = say_names(call, &cell),
-        .line = duties[0]->attends == DUTY_BY_PHONE ? LT(call, MSG_KEY_WORD_ATTENDS_BY_PHONE)
-                : !str_equal(hours, rota_say_hours(call, row->starts_s, row->ends_s)) ? hours
-                : instant_of_day(cell.day, cell.starts_s) <= call->now ? LT(call, MSG_ROTA_NOW)
-                                                                       : NULL};
+    struct outline_part part = {.kind = OUTLINE_CELL, .label = say_names(call, &cell)};
+    if (duties[0]->attends == DUTY_BY_PHONE) {
+        part.line = LT(call, MSG_KEY_WORD_ATTENDS_BY_PHONE);
+    } else if (!str_equal(hours, rota_say_hours(call, row->starts_s, row->ends_s))) {
+        part.line = hours;
+    } else if (instant_of_day(cell.day, cell.starts_s) <= call->now) {
+        part.line = LT(call, MSG_ROTA_NOW);
+    }
+    return part;
 }
 
 static struct outline_part describe(struct ledger_call *call, const struct week_row *row,
@@ -117,9 +119,11 @@ static struct outline_part describe(struct ledger_call *call, const struct week_
     case WEEK_GAP:
         part.mark = OUTLINE_YELLOW;
         part.label = LT(call, MSG_ROTA_NOBODY);
-        part.line = cell->state == WEEK_HOLIDAY ? LT(call, MSG_ROTA_HOLIDAY_CELL)
-                    : may_change(call)          ? LT(call, MSG_ROTA_FILL)
-                                                : NULL;
+        if (cell->state == WEEK_HOLIDAY) {
+            part.line = LT(call, MSG_ROTA_HOLIDAY_CELL);
+        } else if (may_change(call)) {
+            part.line = LT(call, MSG_ROTA_FILL);
+        }
         break;
     case WEEK_DESK: {
         struct opening_day staffed = week_find_staffed(call->catalogue, station, row, cell->day);
@@ -179,9 +183,11 @@ static void put_door(struct ledger_call *call, const struct station *station, da
             struct opening_day hours = find_hours(
                 call, station, station->week != NULL ? PRESENCE_OPEN : PRESENCE_THERE, monday + i);
             part.id = LP(call, "%s.%d", hours.n > 0 ? "door" : "shut", i + 1);
-            part.label = hours.n > 0             ? spans_write(call->arena, &hours, "–")
-                         : station->week != NULL ? LT(call, MSG_HOURS_SHUT)
-                                                 : LT(call, MSG_HOURS_NO_SHIFT);
+            if (hours.n > 0) {
+                part.label = spans_write(call->arena, &hours, "–");
+            } else {
+                part.label = LT(call, station->week != NULL ? MSG_HOURS_SHUT : MSG_HOURS_NO_SHIFT);
+            }
             part.line = closure != NULL ? text_in(closure->title, call->lang) : NULL;
             part.mark = closure != NULL ? OUTLINE_YELLOW : part.mark;
             part.go = may_change(call) && (hours.n > 0 || closure != NULL)
