@@ -15,9 +15,10 @@
 static const char *family_of(const struct thing *thing)
 {
     enum content_kind kind = thing_kind(thing);
-    return kind == CONTENT_REQUEST || kind == CONTENT_JOT   ? "request"
-           : kind == CONTENT_SERIES || kind == CONTENT_ROOM ? "bookable"
-                                                            : NULL;
+    if (kind == CONTENT_REQUEST || kind == CONTENT_JOT) {
+        return "request";
+    }
+    return kind == CONTENT_SERIES || kind == CONTENT_ROOM ? "bookable" : NULL;
 }
 
 static json_t *read_marks(struct store *store, const struct thing *thing)

@@ -13,9 +13,10 @@ void leftover_add(json_t *leftovers, const json_t *copy, const struct edit *edit
     json_t *current = copy_get(copy, &edit->thing);
     json_t *wanted = edit_merge_value(&(struct merge){.rule = MERGE_PREVAIL, .is_for_editor = true},
                                       edit, current);
-    struct edit rest = reason == LEFTOVER_GONE || edit->thing.key[0] == '\0' ? *edit
-                       : reason == LEFTOVER_ENGLISH ? (struct edit){edit->thing, current, current}
-                                                    : (struct edit){edit->thing, current, wanted};
+    struct edit rest = *edit;
+    if (reason != LEFTOVER_GONE && edit->thing.key[0] != '\0') {
+        rest = (struct edit){edit->thing, current, reason == LEFTOVER_ENGLISH ? current : wanted};
+    }
     if (reason == LEFTOVER_ENGLISH || !merge_is_same(rest.was, rest.now)) {
         json_array_remove(leftovers, edits_find(leftovers, &edit->thing));
         edit_append(leftovers, &rest);

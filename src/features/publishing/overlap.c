@@ -114,10 +114,14 @@ static bool undo_in_later(json_t *theirs, const json_t *ending, json_t *undoing,
                    (!json_is_array(later.now) || merge_is_same(later.now, edit_at(ending, i).now));
     struct edit asked = edit_at(json_object_get(json_array_get(theirs, at), "asked"), 0);
     bool has_dates = asked.thing.key[0] != '\0';
-    json_t *now =
-        has_dates ? edit_merge_value(&(struct merge){.rule = MERGE_PREVAIL}, &asked, was)
-        : is_same ? json_incref((json_t *)later.now)
-                  : edit_merge_value(merge, &(struct edit){undo.thing, later.was, was}, later.now);
+    json_t *now = NULL;
+    if (has_dates) {
+        now = edit_merge_value(&(struct merge){.rule = MERGE_PREVAIL}, &asked, was);
+    } else if (is_same) {
+        now = json_incref((json_t *)later.now);
+    } else {
+        now = edit_merge_value(merge, &(struct edit){undo.thing, later.was, was}, later.now);
+    }
     merge->has_clash |= is_same && !has_dates;
     replace_edit(undoing, i, &(struct edit){later.thing, later.now, now});
     if (!has_dates && merge_is_same(was, now) && !merge_is_same(now, later.now)) {

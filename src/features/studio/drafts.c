@@ -106,10 +106,13 @@ static void find_key(const struct studio *studio, json_t *own, const char *addre
     bool is_new = copy_holder(studio->base, &holder) == NULL;
     const char *key;
     json_t *edits;
-    make_key(is_home    ? "home"
-             : has_kind ? thing->kind
-                        : address,
-             is_home || !has_kind ? "" : thing->id, out);
+    if (is_home) {
+        make_key("home", "", out);
+    } else if (has_kind) {
+        make_key(thing->kind, thing->id, out);
+    } else {
+        make_key(address, "", out);
+    }
     bool has_own = json_object_get(own, out) != NULL;
     json_object_foreach(own, key, edits)
     {

@@ -47,11 +47,18 @@ static json_int_t fit_opening(const json_t *event, day_number today)
 {
     const char *every = json_word(json_object_get(event, "repeat"), "every");
     day_number last = find_last_day(event);
-    json_int_t days = last != 0                      ? last - today
-                      : str_starts(every, "month")   ? MONTH_DAYS
-                      : str_starts(every, "quarter") ? QUARTER_DAYS
-                                                     : USUAL_DAYS;
-    return days < USUAL_DAYS ? USUAL_DAYS : days > YEAR_DAYS ? YEAR_DAYS : days;
+    json_int_t days = USUAL_DAYS;
+    if (last != 0) {
+        days = last - today;
+    } else if (str_starts(every, "month")) {
+        days = MONTH_DAYS;
+    } else if (str_starts(every, "quarter")) {
+        days = QUARTER_DAYS;
+    }
+    if (days < USUAL_DAYS) {
+        return USUAL_DAYS;
+    }
+    return days > YEAR_DAYS ? YEAR_DAYS : days;
 }
 
 void event_defaults_begin(json_t *event)

@@ -267,11 +267,13 @@ bool studio_make_group(struct maker *maker)
     const struct place *place = &maker->place;
     const struct thing tile = thing_of_holder(&place->thing);
     bool is_new = tile.item[0] == '\0';
-    maker->page.up = path_make(maker->arena,
-                               is_at_once(place) ? "home"
-                               : is_new          ? "add"
-                                                 : "thing",
-                               &tile, "");
+    const char *page_above = "thing";
+    if (is_at_once(place)) {
+        page_above = "home";
+    } else if (is_new) {
+        page_above = "add";
+    }
+    maker->page.up = path_make(maker->arena, page_above, &tile, "");
     if (str_starts(home_path(maker->studio, &tile, maker->arena), "home/")) {
         maker->page.up = path_make(maker->arena, "home", &tile, "");
     }

@@ -50,11 +50,11 @@ static const char *summarise(const struct wording *wording, const struct publica
 
 static const char *say_trouble(const struct wording *wording, const struct publication *publication)
 {
-    return text_fmt(wording->arena, wording->lang,
-                    publication->left_out == 0 ? MSG_LEFTOVER_TO_CHECK
-                    : has_ended(publication)   ? MSG_LEFTOVER_NOT_UNDONE
-                                               : MSG_LEFTOVER_NOT_DONE,
-                    publication->name);
+    enum msg trouble = MSG_LEFTOVER_TO_CHECK;
+    if (publication->left_out != 0) {
+        trouble = has_ended(publication) ? MSG_LEFTOVER_NOT_UNDONE : MSG_LEFTOVER_NOT_DONE;
+    }
+    return text_fmt(wording->arena, wording->lang, trouble, publication->name);
 }
 
 static bool is_concerned(const struct member *member, const struct publication *publication)
@@ -151,6 +151,14 @@ static void put_choices(struct maker *maker, const struct publication *publicati
     free(text);
 }
 
+static enum msg choose_heading(const struct publication *publication)
+{
+    if (publication->left_out == 0) {
+        return MSG_LEFTOVER_HEAD_CHECK;
+    }
+    return has_ended(publication) ? MSG_LEFTOVER_HEAD_END : MSG_LEFTOVER_HEAD_START;
+}
+
 void leftovers_put(struct maker *maker, const struct publication *publication)
 {
     if (leftovers_were_made(maker->studio, publication)) {
@@ -159,9 +167,7 @@ void leftovers_put(struct maker *maker, const struct publication *publication)
     json_t *leftovers = read_leftovers(maker->studio->features, publication);
     json_t *possible = json_array();
     if (json_array_size(leftovers) > 0) {
-        maker_put_heading(maker, T(maker, publication->left_out == 0 ? MSG_LEFTOVER_HEAD_CHECK
-                                          : has_ended(publication)   ? MSG_LEFTOVER_HEAD_END
-                                                                     : MSG_LEFTOVER_HEAD_START));
+        maker_put_heading(maker, T(maker, choose_heading(publication)));
     }
     for (size_t i = 0; i < json_array_size(leftovers); i++) {
         struct edit edit = edit_at(leftovers, i);

@@ -263,14 +263,14 @@ static void put_rhythm(struct maker *maker, const char *id, enum msg label, cons
 static void ask_days(struct maker *maker)
 {
     const char *days = maker->place.thing.key;
-    maker->page.title = T(maker, days[0] == 'w'   ? MSG_NEW_ACTIVITY_WEEKLY
-                                 : days[0] == 'd' ? MSG_NEW_ACTIVITY_DATE
-                                                  : MSG_NEW_ACTIVITY_HOW_OFTEN);
     if (days[0] == 'w') {
+        maker->page.title = T(maker, MSG_NEW_ACTIVITY_WEEKLY);
         ask_weekdays(maker, number_of_days(days, 'w'));
     } else if (days[0] == 'd') {
+        maker->page.title = T(maker, MSG_NEW_ACTIVITY_DATE);
         ask_date(maker, number_of_days(days, 'd'));
     } else {
+        maker->page.title = T(maker, MSG_NEW_ACTIVITY_HOW_OFTEN);
         const struct series *series = find_activity(maker, maker->place.thing.id);
         const char *now = series != NULL ? days_of_series(maker, series) : "";
         put_rhythm(maker, "once", MSG_NEW_ACTIVITY_ONCE, now[0] == 'd' ? now : "d");
@@ -378,9 +378,11 @@ static void ask_typed(struct maker *maker, const json_t *object)
     maker->page.title = content_key_label(&maker->key, maker->lang);
     maker->page.line = content_key_hint(&maker->key, maker->lang);
     values_put_input(maker, json_object_get(object, name));
-    maker->write = str_equal(name, "starts") ? write_start
-                   : object == NULL          ? write_first_name
-                                             : write_key;
+    if (str_equal(name, "starts")) {
+        maker->write = write_start;
+    } else {
+        maker->write = object == NULL ? write_first_name : write_key;
+    }
 }
 
 /* ---- the activity's page ---- */

@@ -13,9 +13,10 @@
 
 static const char *join(const struct wording *wording, const char *line, const char *more)
 {
-    return line[0] == '\0'   ? more
-           : more[0] == '\0' ? line
-                             : arena_printf(wording->arena, "%s · %s", line, more);
+    if (line[0] == '\0') {
+        return more;
+    }
+    return more[0] == '\0' ? line : arena_printf(wording->arena, "%s · %s", line, more);
 }
 
 static const char *say_text(const struct wording *wording, const json_t *object, const char *key)
@@ -110,9 +111,12 @@ static const char *say_supply(const struct wording *wording, const json_t *suppl
     const json_t *quota = json_object_get(supply, "quota");
     const char *per = json_word(quota, "per");
     json_int_t each = get_number(supply, "each") > 0 ? get_number(supply, "each") : 1;
-    enum msg limit = str_equal(per, "day")    ? MSG_SUPPLY_A_DAY
-                     : str_equal(per, "week") ? MSG_SUPPLY_A_WEEK
-                                              : MSG_SUPPLY_A_SEASON;
+    enum msg limit = MSG_SUPPLY_A_SEASON;
+    if (str_equal(per, "day")) {
+        limit = MSG_SUPPLY_A_DAY;
+    } else if (str_equal(per, "week")) {
+        limit = MSG_SUPPLY_A_WEEK;
+    }
     const char *line = text_fmt(wording->arena, wording->lang, MSG_PROGRAMMES_STOCK,
                                 say_amount(wording, supply, get_number(supply, "count")));
     line = join(wording, line,
@@ -130,10 +134,14 @@ static const char *say_deadline(const struct wording *wording, const json_t *eve
     int32_t starts_s = stated_read_times(event, wording->arena).starts_s;
     int32_t days = (before_s - starts_s + DAY_S - 1) / DAY_S;
     const char *time = rhythm_say_clock(wording->arena, days * DAY_S + starts_s - before_s);
-    return before_s == 0 || days == 1 ? NULL
-           : days == 0 ? text_fmt(wording->arena, wording->lang, MSG_EVENT_RULES_SAME_DAY, time)
-                       : text_fmt(wording->arena, wording->lang, MSG_EVENT_RULES_DAYS_BEFORE,
-                                  text_number(wording->arena, days), time);
+    if (before_s == 0 || days == 1) {
+        return NULL;
+    }
+    if (days == 0) {
+        return text_fmt(wording->arena, wording->lang, MSG_EVENT_RULES_SAME_DAY, time);
+    }
+    return text_fmt(wording->arena, wording->lang, MSG_EVENT_RULES_DAYS_BEFORE,
+                    text_number(wording->arena, days), time);
 }
 
 const char *new_promises_say_booking(const struct wording *wording, const struct edit *edit,
@@ -208,8 +216,11 @@ const char *new_promises_append(const struct wording *wording, const struct stat
             promise_words_fit(station, promise, instant_of_day(wording->today, 0), wording->arena);
         line = join(wording, line, strstr(line, fitted) == NULL ? fitted : "");
     }
-    return join(wording, line,
-                kind == CONTENT_LENDABLE ? say_loan(wording, edit->now)
-                : kind == CONTENT_SUPPLY ? say_supply(wording, edit->now)
-                                         : "");
+    const char *terms = "";
+    if (kind == CONTENT_LENDABLE) {
+        terms = say_loan(wording, edit->now);
+    } else if (kind == CONTENT_SUPPLY) {
+        terms = say_supply(wording, edit->now);
+    }
+    return join(wording, line, terms);
 }

@@ -187,12 +187,14 @@ static bool apply(struct attempt *attempt)
                                current != NULL && !attempt->is_split &&
                                    objects_is_shared(change->kind, current),
                                attempt->wording.lang));
-    if (attempt->errors == 0 &&
-        (is_new ? !objects_may_create(studio, change->kind) : current == NULL)) {
-        refuse(attempt, "",
-               !is_new                                              ? MSG_OBJECTS_GONE
-               : editable_is_single(studio->features, change->kind) ? MSG_OBJECTS_ONLY_ONE
-                                                                    : MSG_OBJECTS_NOT_MADE_HERE);
+    if (attempt->errors == 0) {
+        if (is_new && !objects_may_create(studio, change->kind)) {
+            refuse(attempt, "",
+                   editable_is_single(studio->features, change->kind) ? MSG_OBJECTS_ONLY_ONE
+                                                                      : MSG_OBJECTS_NOT_MADE_HERE);
+        } else if (!is_new && current == NULL) {
+            refuse(attempt, "", MSG_OBJECTS_GONE);
+        }
     }
     if (attempt->errors > 0) {
         return false;

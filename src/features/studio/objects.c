@@ -140,6 +140,14 @@ bool objects_may_edit_one(const struct studio *studio, enum content_kind kind, c
                           LANG_ZH) == NULL;
 }
 
+static enum object_state find_state(const json_t *published, const json_t *object)
+{
+    if (published == NULL) {
+        return OBJECT_NEW;
+    }
+    return json_equal(published, object) ? OBJECT_PUBLISHED : OBJECT_CHANGED;
+}
+
 static bool describe(const struct studio *studio, const struct object_menus *menus,
                      enum content_kind kind, const char *id, enum lang lang, struct arena *arena,
                      struct object_entry *out)
@@ -153,9 +161,7 @@ static bool describe(const struct studio *studio, const struct object_menus *men
     const json_t *published = copy_holder(studio->base, &thing);
     *out = (struct object_entry){.id = arena_strdup(arena, id),
                                  .name = words_of_object(&wording, thing.kind, object),
-                                 .state = published == NULL               ? OBJECT_NEW
-                                          : json_equal(published, object) ? OBJECT_PUBLISHED
-                                                                          : OBJECT_CHANGED,
+                                 .state = find_state(published, object),
                                  .is_shared = objects_is_shared(kind, object),
                                  .homes = objects_find_homes(studio, menus, &thing)};
     out->may_edit = objects_may_edit_one(studio, kind, id);

@@ -107,9 +107,12 @@ static void put_failure(struct maker *maker, const json_t *failure)
     bool ends = json_is_true(json_object_get(failure, "ends"));
     const char *name = json_word(failure, "name");
     const char *day = words_of_day(&maker->wording, day_of_instant(row_int(failure, "at") - ends));
-    const char *label = name[0] == '\0'
-                            ? TF(maker, ends ? MSG_PLANS_OWN_END : MSG_PLANS_OWN_START, day)
-                            : TF(maker, ends ? MSG_PLANS_END : MSG_PLANS_START, name, day);
+    const char *label = NULL;
+    if (name[0] == '\0') {
+        label = TF(maker, ends ? MSG_PLANS_OWN_END : MSG_PLANS_OWN_START, day);
+    } else {
+        label = TF(maker, ends ? MSG_PLANS_END : MSG_PLANS_START, name, day);
+    }
     maker_put_note(maker, OUTLINE_CAUTION, label,
                    TF(maker, MSG_PLANS_FAILS, words_of_edit(&maker->wording, &edit).what));
 }

@@ -11,11 +11,9 @@ static void note_closures(struct survey *survey)
     const struct closure_loss *one = closure_list_losses(
         survey->before, survey->after, survey->studio->station, survey->studio->now, survey->arena);
     for (; one != NULL; one = one->next) {
+        enum msg advice = one->is_duty ? MSG_CLOSURE_SWALLOWS_DUTY : MSG_CLOSURE_SWALLOWS_SESSION;
         add_note(survey, closure_say_loss(one, survey->lang, survey->arena),
-                 one->is_regular
-                     ? NULL
-                     : text_get(survey->lang, one->is_duty ? MSG_CLOSURE_SWALLOWS_DUTY
-                                                           : MSG_CLOSURE_SWALLOWS_SESSION));
+                 one->is_regular ? NULL : text_get(survey->lang, advice));
     }
 }
 
