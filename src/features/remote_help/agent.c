@@ -143,10 +143,12 @@ static struct task *add_task(struct remote_agent *agent, const char *id, enum re
         return NULL;
     }
     struct task *task = &agent->tasks[agent->tasks_len++];
-    *task = (struct task){.kind = kind,
-                          .state = record != NULL              ? record->state
-                                   : kind == REMOTE_KIND_COUNT ? REMOTE_UNSUPPORTED
-                                                               : REMOTE_ASKED};
+    *task = (struct task){.kind = kind, .state = REMOTE_ASKED};
+    if (record != NULL) {
+        task->state = record->state;
+    } else if (kind == REMOTE_KIND_COUNT) {
+        task->state = REMOTE_UNSUPPORTED;
+    }
     (void)str_copy(task->id, sizeof task->id, id);
     return task;
 }

@@ -9,6 +9,7 @@
 #include "core/fleet/vitals.h"
 #include "core/store/internal.h"
 #include "core/store/records/query.h"
+#include "lib/db/columns.h"
 #include "lib/image/screenshot.h"
 
 #define LOG_MODULE "remote"
@@ -30,21 +31,35 @@ static bool is_within(instant since, instant span_s, instant now)
 
 /* ---- reading ---- */
 
-#define COLUMNS "SELECT op, id, kiosk, member, kind, state, asked_at, ended_at FROM remote_command"
+#define COMMAND_COLUMNS(FIRST, NEXT)                                                               \
+    FIRST(COMMAND_COLUMN_OP, "op")                                                                 \
+    NEXT(COMMAND_COLUMN_ID, "id")                                                                  \
+    NEXT(COMMAND_COLUMN_KIOSK, "kiosk")                                                            \
+    NEXT(COMMAND_COLUMN_MEMBER, "member")                                                          \
+    NEXT(COMMAND_COLUMN_KIND, "kind")                                                              \
+    NEXT(COMMAND_COLUMN_STATE, "state")                                                            \
+    NEXT(COMMAND_COLUMN_ASKED_AT, "asked_at")                                                      \
+    NEXT(COMMAND_COLUMN_ENDED_AT, "ended_at")
+enum { COLUMNS_NUMBERED(COMMAND_COLUMNS) };
+
+#define SELECT_COMMANDS "SELECT " COLUMNS_SQL(COMMAND_COLUMNS) " FROM remote_command"
 
 static size_t read_commands(struct query *query, struct remote_command *out, size_t max)
 {
     size_t n = 0;
     while (n < max && query_next(query)) {
         struct remote_command *command = &out[n];
-        *command = (struct remote_command){.op = query_int(query, 0),
-                                           .kind = remote_kind_parse(query_text(query, 4)),
-                                           .state = remote_state_parse(query_text(query, 5)),
-                                           .asked_at = query_int(query, 6),
-                                           .ended_at = query_int(query, 7)};
-        (void)str_copy(command->id, sizeof command->id, query_text(query, 1));
-        (void)str_copy(command->kiosk, sizeof command->kiosk, query_text(query, 2));
-        (void)str_copy(command->member, sizeof command->member, query_text(query, 3));
+        *command = (struct remote_command){
+            .op = query_int(query, COMMAND_COLUMN_OP),
+            .kind = remote_kind_parse(query_text(query, COMMAND_COLUMN_KIND)),
+            .state = remote_state_parse(query_text(query, COMMAND_COLUMN_STATE)),
+            .asked_at = query_int(query, COMMAND_COLUMN_ASKED_AT),
+            .ended_at = query_int(query, COMMAND_COLUMN_ENDED_AT)};
+        (void)str_copy(command->id, sizeof command->id, query_text(query, COMMAND_COLUMN_ID));
+        (void)str_copy(command->kiosk, sizeof command->kiosk,
+                       query_text(query, COMMAND_COLUMN_KIOSK));
+        (void)str_copy(command->member, sizeof command->member,
+                       query_text(query, COMMAND_COLUMN_MEMBER));
         n += command->kind < REMOTE_KIND_COUNT && command->state < REMOTE_STATE_COUNT;
     }
     query_end(query);
@@ -53,22 +68,24 @@ static size_t read_commands(struct query *query, struct remote_command *out, siz
 
 bool remote_find(struct store *store, int64_t op, struct remote_command *out)
 {
-    return read_commands(db_query(store->db, COLUMNS " WHERE op = ?1", "i", op), out, 1) > 0;
+    struct query *query = db_query(store->db, SELECT_COMMANDS " WHERE op = ?1", "i", op);
+    return read_commands(query, out, 1) > 0;
 }
 
 bool remote_find_latest(struct store *store, const char *kiosk, enum remote_kind kind,
                         struct remote_command *out)
 {
-    struct query *query =
-        db_query(store->db, COLUMNS " WHERE kiosk = ?1 AND kind = ?2 ORDER BY op DESC LIMIT 1",
-                 "ss", kiosk, remote_kind_name(kind));
+    struct query *query = db_query(
+        store->db, SELECT_COMMANDS " WHERE kiosk = ?1 AND kind = ?2 ORDER BY op DESC LIMIT 1", "ss",
+        kiosk, remote_kind_name(kind));
     return read_commands(query, out, 1) > 0;
 }
 
 size_t remote_list(struct store *store, const char *kiosk, struct remote_command *out, size_t max)
 {
-    struct query *query = db_query(store->db, COLUMNS " WHERE kiosk = ?1 ORDER BY op DESC LIMIT ?2",
-                                   "si", kiosk, (int64_t)max);
+    struct query *query =
+        db_query(store->db, SELECT_COMMANDS " WHERE kiosk = ?1 ORDER BY op DESC LIMIT ?2", "si",
+                 kiosk, (int64_t)max);
     return read_commands(query, out, max);
 }
 
@@ -76,17 +93,17 @@ size_t remote_list(struct store *store, const char *kiosk, struct remote_command
 static size_t list_open(struct store *store, const char *kiosk,
                         struct remote_command out[REMOTE_KIND_COUNT])
 {
-    struct query *query =
-        db_query(store->db, COLUMNS " WHERE kiosk = ?1 AND ended_at = 0 ORDER BY op", "s", kiosk);
+    struct query *query = db_query(
+        store->db, SELECT_COMMANDS " WHERE kiosk = ?1 AND ended_at = 0 ORDER BY op", "s", kiosk);
     return read_commands(query, out, REMOTE_KIND_COUNT);
 }
 
 bool remote_find_result(struct store *store, const char *kiosk, enum remote_kind kind,
                         struct remote_command *out, struct buf *result)
 {
-    struct query *query =
-        db_query(store->db, COLUMNS " WHERE kiosk = ?1 AND kind = ?2 AND result IS NOT NULL", "ss",
-                 kiosk, remote_kind_name(kind));
+    struct query *query = db_query(
+        store->db, SELECT_COMMANDS " WHERE kiosk = ?1 AND kind = ?2 AND result IS NOT NULL", "ss",
+        kiosk, remote_kind_name(kind));
     if (read_commands(query, out, 1) == 0 ||
         !is_within(out->ended_at, REMOTE_KEPT_S, now_of(store))) {
         return false;
@@ -313,7 +330,7 @@ enum status remote_take_report(struct store *store, const char *kiosk, const str
     struct remote_command command;
     enum remote_state state = remote_state_parse(row_text(report, "state"));
     struct query *query =
-        db_query(store->db, COLUMNS " WHERE id = ?1", "s", row_text(report, "id"));
+        db_query(store->db, SELECT_COMMANDS " WHERE id = ?1", "s", row_text(report, "id"));
     if (read_commands(query, &command, 1) == 0 || !str_equal(command.kiosk, kiosk) ||
         !remote_state_is_from_kiosk(state) || !is_news(&command, state)) {
         return db_status(store->db);

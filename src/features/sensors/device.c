@@ -11,12 +11,30 @@
 #include "features/care/move.h"
 #include "features/sensors/content.h"
 #include "features/sensors/gap.h"
+#include "lib/db/columns.h"
 
-#define COLUMNS                                                                                    \
-    "SELECT id, source, code, type, station, person, coalesce(h.estate, d.estate),"                \
-    " coalesce(h.building, d.building), attached_at, detached_at, coalesce(heard_at, 0),"          \
-    " coalesce(life_at, 0), coalesce(h.entry, 0), coalesce(h.household, '') FROM sensor_device d"  \
-    " LEFT JOIN sensor_seen s ON s.device = id LEFT JOIN sensor_home h ON h.device = id"
+#define DEVICE_COLUMNS(FIRST, NEXT)                                                                \
+    FIRST(DEVICE_COLUMN_ID, "id")                                                                  \
+    NEXT(DEVICE_COLUMN_SOURCE, "source")                                                           \
+    NEXT(DEVICE_COLUMN_CODE, "code")                                                               \
+    NEXT(DEVICE_COLUMN_TYPE, "type")                                                               \
+    NEXT(DEVICE_COLUMN_STATION, "station")                                                         \
+    NEXT(DEVICE_COLUMN_PERSON, "person")                                                           \
+    NEXT(DEVICE_COLUMN_ESTATE, "coalesce(h.estate, d.estate)")                                     \
+    NEXT(DEVICE_COLUMN_BUILDING, "coalesce(h.building, d.building)")                               \
+    NEXT(DEVICE_COLUMN_ATTACHED_AT, "attached_at")                                                 \
+    NEXT(DEVICE_COLUMN_DETACHED_AT, "detached_at")                                                 \
+    NEXT(DEVICE_COLUMN_HEARD_AT, "coalesce(heard_at, 0)")                                          \
+    NEXT(DEVICE_COLUMN_LIFE_AT, "coalesce(life_at, 0)")                                            \
+    NEXT(DEVICE_COLUMN_ENTRY, "coalesce(h.entry, 0)")                                              \
+    NEXT(DEVICE_COLUMN_HOUSEHOLD, "coalesce(h.household, '')")
+enum { COLUMNS_NUMBERED(DEVICE_COLUMNS) };
+#define SELECT_DEVICE_COLUMNS "SELECT " COLUMNS_SQL(DEVICE_COLUMNS)
+
+#define SELECT_DEVICES                                                                             \
+    SELECT_DEVICE_COLUMNS                                                                          \
+        " FROM sensor_device d"                                                                    \
+        " LEFT JOIN sensor_seen s ON s.device = id LEFT JOIN sensor_home h ON h.device = id"
 #define COPY(to, text) (void)str_copy((to), sizeof(to), (text))
 
 /* A change of door gives the resident another household, so no envelope has to be opened. */
@@ -48,21 +66,21 @@ static bool read_next(struct store *store, struct query *query, struct sensor_de
     if (!query_next(query)) {
         return false;
     }
-    *out = (struct sensor_device){.building = (int32_t)query_int(query, 7),
-                                  .attached_at = query_int(query, 8),
-                                  .detached_at = query_int(query, 9),
-                                  .heard_at = query_int(query, 10),
-                                  .life_at = query_int(query, 11),
-                                  .entry = query_int(query, 12)};
-    COPY(out->id, query_text(query, 0));
-    COPY(out->source, query_text(query, 1));
-    COPY(out->code, query_text(query, 2));
-    COPY(out->type, query_text(query, 3));
-    COPY(out->station, query_text(query, 4));
-    COPY(out->person, query_text(query, 5));
-    COPY(out->estate, query_text(query, 6));
+    *out = (struct sensor_device){.building = (int32_t)query_int(query, DEVICE_COLUMN_BUILDING),
+                                  .attached_at = query_int(query, DEVICE_COLUMN_ATTACHED_AT),
+                                  .detached_at = query_int(query, DEVICE_COLUMN_DETACHED_AT),
+                                  .heard_at = query_int(query, DEVICE_COLUMN_HEARD_AT),
+                                  .life_at = query_int(query, DEVICE_COLUMN_LIFE_AT),
+                                  .entry = query_int(query, DEVICE_COLUMN_ENTRY)};
+    COPY(out->id, query_text(query, DEVICE_COLUMN_ID));
+    COPY(out->source, query_text(query, DEVICE_COLUMN_SOURCE));
+    COPY(out->code, query_text(query, DEVICE_COLUMN_CODE));
+    COPY(out->type, query_text(query, DEVICE_COLUMN_TYPE));
+    COPY(out->station, query_text(query, DEVICE_COLUMN_STATION));
+    COPY(out->person, query_text(query, DEVICE_COLUMN_PERSON));
+    COPY(out->estate, query_text(query, DEVICE_COLUMN_ESTATE));
     if (out->person[0] != '\0' && people_find(store, out->person, &person)) {
-        compare_address(store, &person, query_text(query, 13), out);
+        compare_address(store, &person, query_text(query, DEVICE_COLUMN_HOUSEHOLD), out);
     }
     return true;
 }
@@ -76,7 +94,7 @@ static bool read_one(struct store *store, struct query *query, struct sensor_dev
 
 bool sensor_device_find(struct store *store, const char *id, struct sensor_device *out)
 {
-    return read_one(store, db_query(store->db, COLUMNS " WHERE id = ?1", "s", id), out);
+    return read_one(store, db_query(store->db, SELECT_DEVICES " WHERE id = ?1", "s", id), out);
 }
 
 bool sensor_device_find_attached(struct store *store, const char *source, const char *code,
@@ -84,8 +102,8 @@ bool sensor_device_find_attached(struct store *store, const char *source, const 
 {
     return read_one(store,
                     db_query(store->db,
-                             COLUMNS " WHERE source = ?1 AND code = ?2 AND detached_at = 0", "ss",
-                             source, code),
+                             SELECT_DEVICES " WHERE source = ?1 AND code = ?2 AND detached_at = 0",
+                             "ss", source, code),
                     out);
 }
 
@@ -93,7 +111,7 @@ bool sensor_device_find_by_task(struct store *store, const char *ticket, struct 
 {
     return read_one(store,
                     db_query(store->db,
-                             COLUMNS
+                             SELECT_DEVICES
                              " WHERE detached_at = 0"
                              " AND id IN (SELECT t.device FROM sensor_task t WHERE t.ticket = ?1)",
                              "s", ticket),
@@ -121,8 +139,9 @@ size_t sensor_device_list(struct store *store, const char *station, struct arena
         "s", station);
     *out = arena_array(arena, room, sizeof **out);
     struct query *query = db_query(
-        store->db, COLUMNS " WHERE station = ?1 AND detached_at = 0 ORDER BY attached_at DESC, id",
-        "s", station);
+        store->db,
+        SELECT_DEVICES " WHERE station = ?1 AND detached_at = 0 ORDER BY attached_at DESC, id", "s",
+        station);
     while (n < room && read_next(store, query, &(*out)[n])) {
         n++;
     }
@@ -139,8 +158,9 @@ size_t sensor_device_list_of(struct store *store, const char *person, struct are
         "s", person);
     *out = arena_array(arena, room, sizeof **out);
     if (room > 0) {
-        struct query *query = db_query(
-            store->db, COLUMNS " WHERE person = ?1 AND detached_at = 0 ORDER BY id", "s", person);
+        struct query *query =
+            db_query(store->db, SELECT_DEVICES " WHERE person = ?1 AND detached_at = 0 ORDER BY id",
+                     "s", person);
         while (n < room && read_next(store, query, &(*out)[n])) {
             n++;
         }

@@ -139,13 +139,21 @@ static struct sensor_device insert_device(struct application *a, struct sensor_d
     return device;
 }
 
-static void decide_named(struct application *a)
+static enum reason object_to_named(struct application *a)
 {
     struct sensor_device device;
-    verdict_set_by_hub(a, !is_hub(a->store)         ? REASON_NONE
-                          : !find_named(a, &device) ? REASON_NOT_ALLOWED_NOW
-                          : !signer_may(a, &device) ? REASON_NO_RIGHT
-                                                    : REASON_NONE);
+    if (!is_hub(a->store)) {
+        return REASON_NONE;
+    }
+    if (!find_named(a, &device)) {
+        return REASON_NOT_ALLOWED_NOW;
+    }
+    return signer_may(a, &device) ? REASON_NONE : REASON_NO_RIGHT;
+}
+
+static void decide_named(struct application *a)
+{
+    verdict_set_by_hub(a, object_to_named(a));
 }
 
 /* The watch withdraws the task that asked where the device is. */

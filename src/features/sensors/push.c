@@ -52,7 +52,10 @@ static const char *text_of(const json_t *value, struct arena *arena)
         double number = json_real_value(value);
         return arena_printf(arena, number < 1e6 ? "%g" : "%.0f", number);
     }
-    return json_is_true(value) ? "true" : json_is_false(value) ? "false" : "";
+    if (json_is_boolean(value)) {
+        return json_is_true(value) ? "true" : "false";
+    }
+    return "";
 }
 
 static const char *field_text(const json_t *object, const char *name, struct arena *arena)

@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/sensors/stray.h"
+#include "lib/db/columns.h"
 
 /* By a device's own clock, a late report may be this much older than the one that overtook it. */
 enum { OVERTAKEN_S = 15 * MINUTE_S };
@@ -60,6 +61,16 @@ static bool is_made_before(const struct earlier_alarm *alarm, struct sensor_time
            times.at >= alarm->reported_at - SENSOR_LATE_S && (by_platform || by_device);
 }
 
+#define EARLIER_COLUMNS(FIRST, NEXT)                                                               \
+    FIRST(EARLIER_COLUMN_DEVICE, "s.device")                                                       \
+    NEXT(EARLIER_COLUMN_REPORTED_AT, "s.at")                                                       \
+    NEXT(EARLIER_COLUMN_RAISED_AT, "a.raised_at")                                                  \
+    NEXT(EARLIER_COLUMN_CLOSED_AT, "a.closed_at")                                                  \
+    NEXT(EARLIER_COLUMN_IS_OWN_TIME, "s.is_own_time")                                              \
+    NEXT(EARLIER_COLUMN_ARRIVED_AT, "a.arrived_at")
+enum { COLUMNS_NUMBERED(EARLIER_COLUMNS) };
+#define SELECT_EARLIER_COLUMNS "SELECT " COLUMNS_SQL(EARLIER_COLUMNS)
+
 enum sensor_repeat sensor_repeat_find(struct store *store, const struct sensor_device *device,
                                       const char *event, struct sensor_times times)
 {
@@ -68,19 +79,19 @@ enum sensor_repeat sensor_repeat_find(struct store *store, const struct sensor_d
     sensor_stray_make_id(store, device->source, device->code, stray);
     struct query *query = db_query(
         store->db,
-        "SELECT s.device, s.at, a.raised_at, a.closed_at, s.is_own_time, a.arrived_at"
+        SELECT_EARLIER_COLUMNS
         " FROM sensor_alarm s JOIN alarm a ON a.id = s.alarm WHERE s.event = ?1 AND s.device IN"
         " (SELECT id FROM sensor_device WHERE source = ?2 AND code = ?3 UNION SELECT ?4)"
         " AND (a.closed_at = 0 OR a.closed_at > ?5)",
         "ssssi", event, device->source, device->code, stray, times.at);
     while (found != SENSOR_OF_OPEN_ALARM && query_next(query)) {
         struct earlier_alarm earlier = {
-            .reported_at = query_int(query, 1),
-            .raised_at = query_int(query, 2),
-            .arrived_at = query_int(query, 5),
-            .closed_at = query_int(query, 3),
-            .is_own_time = query_int(query, 4) != 0,
-            .is_of_former_place = !str_equal(query_text(query, 0), device->id),
+            .reported_at = query_int(query, EARLIER_COLUMN_REPORTED_AT),
+            .raised_at = query_int(query, EARLIER_COLUMN_RAISED_AT),
+            .arrived_at = query_int(query, EARLIER_COLUMN_ARRIVED_AT),
+            .closed_at = query_int(query, EARLIER_COLUMN_CLOSED_AT),
+            .is_own_time = query_int(query, EARLIER_COLUMN_IS_OWN_TIME) != 0,
+            .is_of_former_place = !str_equal(query_text(query, EARLIER_COLUMN_DEVICE), device->id),
         };
         bool is_still_open = is_open(&earlier, times.now);
         if (is_still_open || is_made_before(&earlier, times, find_end(&earlier, device))) {

@@ -9,8 +9,18 @@
 #include "core/store/internal.h"
 #include "core/store/records/query.h"
 #include "features/requests/jot.h"
+#include "lib/db/columns.h"
 
-#define COLUMNS "SELECT name, format, token, revoked_at, hash, station FROM sensor_source"
+#define SOURCE_COLUMNS(FIRST, NEXT)                                                                \
+    FIRST(SOURCE_COLUMN_NAME, "name")                                                              \
+    NEXT(SOURCE_COLUMN_FORMAT, "format")                                                           \
+    NEXT(SOURCE_COLUMN_TOKEN, "token")                                                             \
+    NEXT(SOURCE_COLUMN_REVOKED_AT, "revoked_at")                                                   \
+    NEXT(SOURCE_COLUMN_HASH, "hash")                                                               \
+    NEXT(SOURCE_COLUMN_STATION, "station")
+enum { COLUMNS_NUMBERED(SOURCE_COLUMNS) };
+
+#define SELECT_SOURCES "SELECT " COLUMNS_SQL(SOURCE_COLUMNS) " FROM sensor_source"
 
 bool sensor_source_is_name(const char *name)
 {
@@ -23,13 +33,13 @@ static bool read_next(struct query *query, struct sensor_source *out)
     if (!query_next(query)) {
         return false;
     }
-    int format = sensor_format_parse(query_text(query, 1));
+    int format = sensor_format_parse(query_text(query, SOURCE_COLUMN_FORMAT));
     *out = (struct sensor_source){.format = format >= 0 ? (enum sensor_format)format : SENSOR_JSON,
-                                  .revoked_at = query_int(query, 3)};
-    (void)str_copy(out->name, sizeof out->name, query_text(query, 0));
-    (void)str_copy(out->token, sizeof out->token, query_text(query, 2));
-    (void)str_copy(out->hash, sizeof out->hash, query_text(query, 4));
-    (void)str_copy(out->station, sizeof out->station, query_text(query, 5));
+                                  .revoked_at = query_int(query, SOURCE_COLUMN_REVOKED_AT)};
+    (void)str_copy(out->name, sizeof out->name, query_text(query, SOURCE_COLUMN_NAME));
+    (void)str_copy(out->token, sizeof out->token, query_text(query, SOURCE_COLUMN_TOKEN));
+    (void)str_copy(out->hash, sizeof out->hash, query_text(query, SOURCE_COLUMN_HASH));
+    (void)str_copy(out->station, sizeof out->station, query_text(query, SOURCE_COLUMN_STATION));
     return true;
 }
 
@@ -42,7 +52,7 @@ static bool read_one(struct query *query, struct sensor_source *out)
 
 bool sensor_source_find(struct store *store, const char *name, struct sensor_source *out)
 {
-    return read_one(db_query(store->db, COLUMNS " WHERE name = ?1", "s", name), out);
+    return read_one(db_query(store->db, SELECT_SOURCES " WHERE name = ?1", "s", name), out);
 }
 
 void sensor_source_hash_secret(const struct env *env, const char *secret,
@@ -58,8 +68,8 @@ bool sensor_source_find_presented(struct store *store, const char *secret,
 {
     char hash[SENSOR_HASH_SIZE];
     sensor_source_hash_secret(store->env, secret, hash);
-    return read_one(db_query(store->db, COLUMNS " WHERE hash = ?1 AND revoked_at = 0", "s", hash),
-                    out);
+    return read_one(
+        db_query(store->db, SELECT_SOURCES " WHERE hash = ?1 AND revoked_at = 0", "s", hash), out);
 }
 
 const char *sensor_source_find_station(struct store *store, const struct catalogue *catalogue,
@@ -96,7 +106,7 @@ size_t sensor_source_list(struct store *store, struct arena *arena, struct senso
 {
     size_t n = 0, room = (size_t)db_int(store->db, 0, "SELECT count(*) FROM sensor_source", "");
     *out = arena_array(arena, room, sizeof **out);
-    struct query *query = db_query(store->db, COLUMNS " ORDER BY name", "");
+    struct query *query = db_query(store->db, SELECT_SOURCES " ORDER BY name", "");
     while (n < room && read_next(query, &(*out)[n])) {
         n++;
     }
@@ -150,9 +160,13 @@ static void decide(struct application *a)
     bool is_well_formed = sensor_source_is_name(name) &&
                           sensor_format_parse(row_text(a->body.json, "format")) >= 0 &&
                           strlen(row_text(a->body.json, "token")) == SENSOR_SECRET_SIZE - 1;
-    verdict_set_by_hub(a, !is_well_formed ? REASON_BAD_BODY
-                          : is_in_force   ? REASON_TAKEN
-                                          : REASON_NONE);
+    enum reason reason = REASON_NONE;
+    if (!is_well_formed) {
+        reason = REASON_BAD_BODY;
+    } else if (is_in_force) {
+        reason = REASON_TAKEN;
+    }
+    verdict_set_by_hub(a, reason);
 }
 
 static void apply_add(struct application *a)

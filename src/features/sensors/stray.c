@@ -6,8 +6,17 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "lib/db/columns.h"
 
-#define COLUMNS "SELECT id, source, code, heard_at, alarm_at FROM sensor_stray"
+#define STRAY_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(STRAY_COLUMN_ID, "id")                                                                   \
+    NEXT(STRAY_COLUMN_SOURCE, "source")                                                            \
+    NEXT(STRAY_COLUMN_CODE, "code")                                                                \
+    NEXT(STRAY_COLUMN_HEARD_AT, "heard_at")                                                        \
+    NEXT(STRAY_COLUMN_ALARM_AT, "alarm_at")
+enum { COLUMNS_NUMBERED(STRAY_COLUMNS) };
+
+#define SELECT_STRAYS "SELECT " COLUMNS_SQL(STRAY_COLUMNS) " FROM sensor_stray"
 
 void sensor_stray_make_id(struct store *store, const char *source, const char *code,
                           char out[SENSOR_ID_SIZE])
@@ -24,16 +33,17 @@ static bool read_next(struct query *query, struct sensor_stray *out)
     if (!query_next(query)) {
         return false;
     }
-    *out = (struct sensor_stray){.heard_at = query_int(query, 3), .alarm_at = query_int(query, 4)};
-    (void)str_copy(out->id, sizeof out->id, query_text(query, 0));
-    (void)str_copy(out->source, sizeof out->source, query_text(query, 1));
-    (void)str_copy(out->code, sizeof out->code, query_text(query, 2));
+    *out = (struct sensor_stray){.heard_at = query_int(query, STRAY_COLUMN_HEARD_AT),
+                                 .alarm_at = query_int(query, STRAY_COLUMN_ALARM_AT)};
+    (void)str_copy(out->id, sizeof out->id, query_text(query, STRAY_COLUMN_ID));
+    (void)str_copy(out->source, sizeof out->source, query_text(query, STRAY_COLUMN_SOURCE));
+    (void)str_copy(out->code, sizeof out->code, query_text(query, STRAY_COLUMN_CODE));
     return true;
 }
 
 bool sensor_stray_find(struct store *store, const char *id, struct sensor_stray *out)
 {
-    struct query *query = db_query(store->db, COLUMNS " WHERE id = ?1", "s", id);
+    struct query *query = db_query(store->db, SELECT_STRAYS " WHERE id = ?1", "s", id);
     bool is_found = read_next(query, out);
     query_end(query);
     return is_found;
@@ -45,7 +55,10 @@ static int compare_strays(const void *left, const void *right)
     if (a->alarm_at != b->alarm_at) {
         return a->alarm_at > b->alarm_at ? -1 : 1;
     }
-    return a->heard_at != b->heard_at ? (a->heard_at > b->heard_at ? -1 : 1) : strcmp(a->id, b->id);
+    if (a->heard_at != b->heard_at) {
+        return a->heard_at > b->heard_at ? -1 : 1;
+    }
+    return strcmp(a->id, b->id);
 }
 
 size_t sensor_stray_list(struct store *store, const struct catalogue *catalogue,
@@ -60,7 +73,7 @@ size_t sensor_stray_list(struct store *store, const struct catalogue *catalogue,
             continue;
         }
         struct query *query =
-            db_query(store->db, COLUMNS " WHERE source = ?1", "s", sources[i].name);
+            db_query(store->db, SELECT_STRAYS " WHERE source = ?1", "s", sources[i].name);
         while (n < room && read_next(query, &(*out)[n])) {
             n++;
         }

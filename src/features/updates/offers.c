@@ -6,9 +6,18 @@
 #include "core/i18n/msg/devices.h"
 #include "core/i18n/text.h"
 #include "core/store/body.h"
+#include "lib/db/columns.h"
 #include "lib/db/db.h"
 
-#define SELECT_OFFERS "SELECT id, platform, version, size, is_for_all FROM update_offer"
+#define OFFER_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(OFFER_COLUMN_ID, "id")                                                                   \
+    NEXT(OFFER_COLUMN_PLATFORM, "platform")                                                        \
+    NEXT(OFFER_COLUMN_VERSION, "version")                                                          \
+    NEXT(OFFER_COLUMN_SIZE, "size")                                                                \
+    NEXT(OFFER_COLUMN_IS_FOR_ALL, "is_for_all")
+enum { COLUMNS_NUMBERED(OFFER_COLUMNS) };
+
+#define SELECT_OFFERS "SELECT " COLUMNS_SQL(OFFER_COLUMNS) " FROM update_offer"
 
 static void delete_orphans(struct db *db)
 {
@@ -64,10 +73,11 @@ static bool read_next(struct query *query, struct update *out)
     if (!query_next(query)) {
         return false;
     }
-    *out = (struct update){.size = query_int(query, 3), .is_for_all = query_int(query, 4) != 0};
-    (void)str_copy(out->id, sizeof out->id, query_text(query, 0));
-    (void)str_copy(out->platform, sizeof out->platform, query_text(query, 1));
-    (void)str_copy(out->version, sizeof out->version, query_text(query, 2));
+    *out = (struct update){.size = query_int(query, OFFER_COLUMN_SIZE),
+                           .is_for_all = query_int(query, OFFER_COLUMN_IS_FOR_ALL) != 0};
+    (void)str_copy(out->id, sizeof out->id, query_text(query, OFFER_COLUMN_ID));
+    (void)str_copy(out->platform, sizeof out->platform, query_text(query, OFFER_COLUMN_PLATFORM));
+    (void)str_copy(out->version, sizeof out->version, query_text(query, OFFER_COLUMN_VERSION));
     return true;
 }
 
