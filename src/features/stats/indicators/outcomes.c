@@ -129,7 +129,12 @@ static void add_timeliness(struct party_figures *party, struct query *row, bool 
 {
     instant due_at = query_int(row, AT_DUE);
     instant finished_at = query_int(row, AT_FINISHED), ended_at = query_int(row, AT_ENDED);
-    instant held_until = finished_at != 0 ? finished_at : ended_at != 0 ? ended_at : now;
+    instant held_until = now;
+    if (finished_at != 0) {
+        held_until = finished_at;
+    } else if (ended_at != 0) {
+        held_until = ended_at;
+    }
     instant came_at = query_int(row, AT_CAME);
     held_until = came_at != 0 && came_at < held_until ? came_at : held_until;
     if (query_int(row, AT_PASSED) > due_at || query_int(row, AT_CAME_BEFORE) != 0) {
@@ -191,7 +196,10 @@ static int compare_parties(const void *left, const void *right)
     if ((a->id[0] == '\0') != (b->id[0] == '\0')) {
         return a->id[0] == '\0' ? 1 : -1;
     }
-    return a->jobs != b->jobs ? (a->jobs > b->jobs ? -1 : 1) : strcmp(a->id, b->id);
+    if (a->jobs != b->jobs) {
+        return a->jobs > b->jobs ? -1 : 1;
+    }
+    return strcmp(a->id, b->id);
 }
 
 struct parties parties_count(const struct count *count, struct months months)
@@ -266,8 +274,14 @@ const char *party_number(const struct party_figures *party, enum party_column co
                                             [PARTY_DONE] = party->done,
                                             [PARTY_REOPENED] = party->reopened,
                                             [PARTY_RATED] = party->rated};
-    return column == PARTY_ON_TIME                           ? say_rate(party, arena)
-           : column == PARTY_RATING                          ? say_rating(party, arena)
-           : column == PARTY_MINUTES && party->accepted == 0 ? NULL
-                                                             : text_number(arena, numbers[column]);
+    if (column == PARTY_ON_TIME) {
+        return say_rate(party, arena);
+    }
+    if (column == PARTY_RATING) {
+        return say_rating(party, arena);
+    }
+    if (column == PARTY_MINUTES && party->accepted == 0) {
+        return NULL;
+    }
+    return text_number(arena, numbers[column]);
 }

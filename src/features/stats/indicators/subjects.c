@@ -7,6 +7,7 @@
 #include "core/store/records/retired.h"
 #include "features/stats/indicators/months.h"
 #include "features/teams/content.h"
+#include "lib/db/columns.h"
 
 /* A row of table content_version. */
 struct version {
@@ -72,25 +73,36 @@ static void take_facts(struct arena *arena, const json_t *facts, struct version 
     out->subject.is_confidential = row_int(facts, "confidential") != 0;
 }
 
+#define VERSION_COLUMNS(FIRST, NEXT)                                                               \
+    FIRST(VERSION_COLUMN_KIND, "kind")                                                             \
+    NEXT(VERSION_COLUMN_ID, "id")                                                                  \
+    NEXT(VERSION_COLUMN_OP, "op")                                                                  \
+    NEXT(VERSION_COLUMN_AT, "at")                                                                  \
+    NEXT(VERSION_COLUMN_FACTS, "facts")
+enum { COLUMNS_NUMBERED(VERSION_COLUMNS) };
+#define SELECT_VERSION_COLUMNS "SELECT " COLUMNS_SQL(VERSION_COLUMNS)
+
 /* Objects that have only one version are left out, because the catalogue describes them. */
 static void read_versions(struct subjects *subjects)
 {
     struct query *query =
         db_query(subjects->store->db,
-                 "SELECT kind, id, op, at, facts FROM content_version WHERE (kind, id) IN"
+                 SELECT_VERSION_COLUMNS
+                 " FROM content_version WHERE (kind, id) IN"
                  " (SELECT kind, id FROM content_version GROUP BY kind, id HAVING count(*) > 1)"
                  " ORDER BY kind, id, op",
                  "");
     while (query_next(query)) {
         struct version *version = arena_alloc(subjects->arena, sizeof *version);
         struct versioned_object *object = subjects->objects;
-        json_t *facts = json_loads(query_text(query, 4), 0, NULL);
+        json_t *facts = json_loads(query_text(query, VERSION_COLUMN_FACTS), 0, NULL);
         *version = (struct version){
-            .op = query_int(query, 2),
-            .at = query_int(query, 3),
+            .op = query_int(query, VERSION_COLUMN_OP),
+            .at = query_int(query, VERSION_COLUMN_AT),
             .is_removal = facts == NULL,
-            .subject = {.kind = (enum content_kind)content_kind_parse(query_text(query, 0)),
-                        .id = arena_strdup(subjects->arena, query_text(query, 1))}};
+            .subject = {.kind = (enum content_kind)content_kind_parse(
+                            query_text(query, VERSION_COLUMN_KIND)),
+                        .id = arena_strdup(subjects->arena, query_text(query, VERSION_COLUMN_ID))}};
         take_facts(subjects->arena, facts, version);
         json_decref(facts);
         if (object == NULL || object->latest->subject.kind != version->subject.kind ||

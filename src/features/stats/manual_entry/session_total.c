@@ -122,14 +122,16 @@ const char *session_total_ask(struct ledger_call *call, const struct figure *fig
                                   .label = LT(call, MSG_ATTENDANCE_OTHER_EVENT)};
     qsort(options.data, options.len / sizeof other, sizeof other, compare_times);
     buf_append(&options, &other, sizeof other);
+    const char *stored = other.id;
+    if (first != NULL) {
+        stored = first[0] != '\0' ? first : NULL;
+    }
     const char *id =
         ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                                                  .name = "session",
                                                  .label = LT(call, MSG_ATTENDANCE_WHICH),
                                                  .hint = LT(call, MSG_ATTENDANCE_WHICH_HINT),
-                                                 .stored = first == NULL      ? other.id
-                                                           : first[0] != '\0' ? first
-                                                                              : NULL,
+                                                 .stored = stored,
                                                  .refreshes = true,
                                                  .width = 4,
                                                  .options = (const void *)options.data,
