@@ -75,10 +75,11 @@ int offsite_take_turn(const struct program *program, const char *db, const char 
     if (!is_backup && !str_equal(job, "journal")) {
         return options_complain(program, "--turn “%s”: expected backup or journal", job);
     }
-    return location_find_url(db, url)
-               ? take_turn_on_postgres(program, db, url,
-                                       is_backup ? POSTGRES_JOB_BACKUP : POSTGRES_JOB_JOURNAL)
-               : take_turn_here(program, db, is_backup ? ".backup-lock" : ".part-lock");
+    if (location_find_url(db, url)) {
+        return take_turn_on_postgres(program, db, url,
+                                     is_backup ? POSTGRES_JOB_BACKUP : POSTGRES_JOB_JOURNAL);
+    }
+    return take_turn_here(program, db, is_backup ? ".backup-lock" : ".part-lock");
 }
 
 /* ---- the journal's parts ---- */
@@ -159,10 +160,13 @@ static int write_part(struct ctl *ctl, const struct hub_place *place, const char
         status = journal_part_seal(ctl->store, sealer, from, to, scratch, fd, &at);
         close(fd);
     }
-    return status == OK ? EXIT_SUCCESS
-           : status == ERR_NOT_FOUND
-               ? OFFSITE_NO_BACKUP
-               : ctl_fail(place->program, "%s cannot be written: %s", path, status_text(status));
+    if (status == OK) {
+        return EXIT_SUCCESS;
+    }
+    if (status == ERR_NOT_FOUND) {
+        return OFFSITE_NO_BACKUP;
+    }
+    return ctl_fail(place->program, "%s cannot be written: %s", path, status_text(status));
 }
 
 /* A part carries the sealed keys, because it may continue a backup from before the code was

@@ -191,6 +191,17 @@ static bool is_automatic(int kind)
            kind == OP_ALARM_LINK_LAPSE || kind == OP_EDIT_BEGIN || kind == OP_EDIT_END;
 }
 
+static const char *name_lost(const struct journal_lost *lost, int kind)
+{
+    if (kind == OP_BOOK) {
+        return "bookings";
+    }
+    if (kind == OP_FILE) {
+        return "requests";
+    }
+    return lost->kind;
+}
+
 static void count_lost(void *ctx, const struct journal_lost *lost)
 {
     struct counting *counting = ctx;
@@ -204,10 +215,7 @@ static void count_lost(void *ctx, const struct journal_lost *lost)
     loss->others += kind != OP_BOOK && kind != OP_FILE ? lost->n : 0;
     loss->from = loss->from == 0 || lost->first < loss->from ? lost->first : loss->from;
     loss->to = later_of(loss->to, lost->last);
-    buf_printf(&counting->lines, "  %6" PRId64 " %s%s%s\n", lost->n,
-               kind == OP_BOOK   ? "bookings"
-               : kind == OP_FILE ? "requests"
-                                 : lost->kind,
+    buf_printf(&counting->lines, "  %6" PRId64 " %s%s%s\n", lost->n, name_lost(lost, kind),
                lost->via[0] != '\0' ? " by " : "", lost->via);
 }
 

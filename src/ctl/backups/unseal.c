@@ -141,15 +141,16 @@ static int check_keys(const struct unsealing *unsealing, const char *backup,
                         place->key, status_text(status), backup);
     }
     hub_data_record(&out->hub, mine);
-    return str_equal(mine, head->hub)
-               ? EXIT_SUCCESS
-               : ctl_fail(place->program,
-                          "%s belongs to the hub %.16s, but the key file %s belongs to the hub "
-                          "%.16s: use a copy from this hub, or restore the copy's keys with "
-                          "--recovery CODE",
-                          backup, head->hub,
-                          unsealing->sealed->path[0] != '\0' ? unsealing->sealed->path : place->key,
-                          mine);
+    if (str_equal(mine, head->hub)) {
+        return EXIT_SUCCESS;
+    }
+    return ctl_fail(place->program,
+                    "%s belongs to the hub %.16s, but the key file %s belongs to the hub "
+                    "%.16s: use a copy from this hub, or restore the copy's keys with "
+                    "--recovery CODE",
+                    backup, head->hub,
+                    unsealing->sealed->path[0] != '\0' ? unsealing->sealed->path : place->key,
+                    mine);
 }
 
 static int write_all(struct unsealing *unsealing, const struct backup_opener *keys,

@@ -20,18 +20,26 @@ static json_t *copy_station(const json_t *all, const char *station)
     return copy;
 }
 
+static const char *say_key(const struct wording *wording, const struct update_object *object,
+                           const struct thing *thing)
+{
+    if (object->of->own == NULL) {
+        return text_get(wording->lang, MSG_CONTENT_UPDATE_ADDED);
+    }
+    if (thing->item[0] == '\0') {
+        return thing->key;
+    }
+    return arena_printf(wording->arena, KEY_ORDER ".%s%s%s", thing->item,
+                        thing->key[0] != '\0' ? "." : "", thing->key);
+}
+
 /* As in "requests/home-repair (fields, urgencies)". */
 static const char *say_object(const struct wording *wording, const struct update_object *object)
 {
     struct arena *arena = wording->arena;
     const char *keys = "";
     for (const struct update_change *one = object->changes; one != NULL; one = one->next) {
-        const struct thing *thing = &one->thing;
-        const char *key =
-            object->of->own == NULL  ? text_get(wording->lang, MSG_CONTENT_UPDATE_ADDED)
-            : thing->item[0] == '\0' ? thing->key
-                                     : arena_printf(arena, KEY_ORDER ".%s%s%s", thing->item,
-                                                    thing->key[0] != '\0' ? "." : "", thing->key);
+        const char *key = say_key(wording, object, &one->thing);
         keys = arena_printf(
             arena, "%s%s%s", keys, keys[0] != '\0' ? ", " : "",
             one->has_clash ? text_fmt(arena, wording->lang, MSG_CONTENT_UPDATE_CHECK_CLASH, key)

@@ -210,9 +210,13 @@ int ctl_api(int argc, char **argv)
                                is_list ? STORE_READ_ONLY : STORE_READ_WRITE);
     }
     if (exit_status == EXIT_SUCCESS) {
-        exit_status = is_list                ? list(&command)
-                      : arguments[1] != NULL ? revoke_key(&command, arguments[1])
-                                             : add(&command);
+        if (is_list) {
+            exit_status = list(&command);
+        } else if (arguments[1] != NULL) {
+            exit_status = revoke_key(&command, arguments[1]);
+        } else {
+            exit_status = add(&command);
+        }
     }
     arena_fini(&command.arena);
     ctl_close(&command.ctl);

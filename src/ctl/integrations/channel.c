@@ -28,10 +28,7 @@ enum {
 /* clang-format on */
 enum { SECRET_MAX = 1024, WEBHOOK_SECRET_SIZE = 32 };
 
-#define OPTIONAL(name, value, help)                                                                \
-    {                                                                                              \
-        name, value, help, OPTION_OPTIONAL                                                         \
-    }
+#define OPTIONAL(name, value, help) {name, value, help, OPTION_OPTIONAL}
 static const struct program_option options[LEN] = {
     [DB] = {"--db", "PATH", "the hub's database", OPTION_REQUIRED},
     [ID] = OPTIONAL("--id", "ID", "the channel's id: a-z, 0-9 and -"),
@@ -423,9 +420,13 @@ static int run(struct command *command, const char *word)
         return ctl_fail(&program, "there is no channel %s; yizhanctl channel list shows them",
                         command->setup.id);
     }
-    return str_equal(word, "set")    ? set(command, &channel)
-           : str_equal(word, "test") ? test(command)
-                                     : remove_channel(command);
+    if (str_equal(word, "set")) {
+        return set(command, &channel);
+    }
+    if (str_equal(word, "test")) {
+        return test(command);
+    }
+    return remove_channel(command);
 }
 
 int ctl_channel(int argc, char **argv)

@@ -38,6 +38,14 @@ static void print_failure(const struct channel_health *health, const char *subje
     }
 }
 
+static const char *name_audience(const struct channel *channel)
+{
+    if (str_equal(channel->station, HEALTH_TECHNICIAN_STATION)) {
+        return "technician";
+    }
+    return channel->station[0] != '\0' ? "station " : "every station";
+}
+
 void ctl_print_channels(struct ctl *ctl, bool with_templates)
 {
     struct arena arena = {0};
@@ -51,10 +59,7 @@ void ctl_print_channels(struct ctl *ctl, bool with_templates)
         bool is_technicians = str_equal(channel->station, HEALTH_TECHNICIAN_STATION);
         ctl_format_time(channel->sent_at, time);
         ctl_say("channel %-12s %-8s %s%s%s%s, last sent %s, %lld queued\n", channel->id,
-                messaging_kind_name(channel->kind),
-                is_technicians                ? "technician"
-                : channel->station[0] != '\0' ? "station "
-                                              : "every station",
+                messaging_kind_name(channel->kind), name_audience(channel),
                 is_technicians ? "" : channel->station,
                 channel->party[0] != '\0' ? ", only for partner " : "", channel->party, time,
                 (long long)notification_count_queued(ctl->store, channel->id));

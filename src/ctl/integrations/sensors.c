@@ -171,10 +171,15 @@ int ctl_sensors(int argc, char **argv)
     int exit_status = ctl_open(&ctl, &program, values[DB], CTL_MUST_EXIST,
                                is_list ? STORE_READ_ONLY : STORE_READ_WRITE);
     if (exit_status == EXIT_SUCCESS) {
-        exit_status = is_list     ? list(ctl.store)
-                      : is_attach ? attach(ctl.store, name, values)
-                      : is_add ? add(ctl.store, name, (enum sensor_format)format, values[STATION])
-                               : revoke_source(ctl.store, name);
+        if (is_list) {
+            exit_status = list(ctl.store);
+        } else if (is_attach) {
+            exit_status = attach(ctl.store, name, values);
+        } else if (is_add) {
+            exit_status = add(ctl.store, name, (enum sensor_format)format, values[STATION]);
+        } else {
+            exit_status = revoke_source(ctl.store, name);
+        }
     }
     ctl_close(&ctl);
     return exit_status;

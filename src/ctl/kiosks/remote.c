@@ -125,10 +125,11 @@ static int deliver_result(struct job *job, enum remote_kind kind)
         status = ERR_IO;
     }
     buf_fini(&result);
-    return status == OK
-               ? EXIT_SUCCESS
-               : ctl_fail(job->program, "%s cannot be written: %s",
-                          job->file != NULL ? job->file : "the output", status_text(status));
+    if (status != OK) {
+        return ctl_fail(job->program, "%s cannot be written: %s",
+                        job->file != NULL ? job->file : "the output", status_text(status));
+    }
+    return EXIT_SUCCESS;
 }
 
 static int give_command(struct job *job, enum remote_kind kind)

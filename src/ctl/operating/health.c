@@ -66,9 +66,12 @@ struct health ctl_judge_health(struct ctl *ctl, const char *db, struct arena *ar
 {
     char reason[DAMAGE_REASON_SIZE] = "";
     struct health health = {.db = db, .arena = arena, .is_outside = true};
-    enum status examined = ctl->store == NULL     ? ERR_IO
-                           : examine_is_quick(db) ? examine_and_note(ctl->store, reason)
-                                                  : OK;
+    enum status examined = OK;
+    if (ctl->store == NULL) {
+        examined = ERR_IO;
+    } else if (examine_is_quick(db)) {
+        examined = examine_and_note(ctl->store, reason);
+    }
     if (examined == OK && !damage_is_noted(db)) {
         health.store = ctl->store;
         health.now = ctl->env.wall(ctl->env.ctx);
@@ -145,12 +148,21 @@ static void put_words(struct buf *out, const char *name, const struct health_wor
     buf_putc(out, '}');
 }
 
+static enum health_level find_worst_level(const struct health *health)
+{
+    if (health_count(health, HEALTH_PROBLEM) > 0) {
+        return HEALTH_PROBLEM;
+    }
+    if (health_count(health, HEALTH_WARNING) > 0) {
+        return HEALTH_WARNING;
+    }
+    return HEALTH_GOOD;
+}
+
 void ctl_print_findings_json(const struct health *health)
 {
     struct buf out = {0};
-    enum health_level worst = health_count(health, HEALTH_PROBLEM) > 0   ? HEALTH_PROBLEM
-                              : health_count(health, HEALTH_WARNING) > 0 ? HEALTH_WARNING
-                                                                         : HEALTH_GOOD;
+    enum health_level worst = find_worst_level(health);
     buf_printf(&out, "{\"level\":\"%s\",\"checks\":[", health_level_name(worst));
     for (size_t i = 0; i < health->n; i++) {
         const struct health_finding *one = &health->findings[i];

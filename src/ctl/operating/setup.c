@@ -169,9 +169,10 @@ static const char *choose_url(struct hub_setup *setup, const char *given, const 
     }
     const char *tls = hub_conf_get_option(&setup->service.conf, "--tls");
     const char *port = tls != NULL ? strrchr(tls, ':') : NULL;
-    return host_is_numeric(given)
-               ? arena_printf(&setup->arena, "https://%s%s", given, port != NULL ? port : ":8443")
-               : given;
+    if (host_is_numeric(given)) {
+        return arena_printf(&setup->arena, "https://%s%s", given, port != NULL ? port : ":8443");
+    }
+    return given;
 }
 
 static int take_addresses(struct hub_setup *setup)
@@ -321,9 +322,11 @@ static int add_manager(struct hub_setup *setup)
     }
     keys_wipe(code, sizeof code);
     keys_wipe(pin, sizeof pin);
-    return is_added ? EXIT_SUCCESS
-                    : ctl_fail(&program, "the manager's account was not created: %s",
-                               status != OK ? status_text(status) : admin_refusal_word(refusal));
+    if (is_added) {
+        return EXIT_SUCCESS;
+    }
+    return ctl_fail(&program, "the manager's account was not created: %s",
+                    status != OK ? status_text(status) : admin_refusal_word(refusal));
 }
 
 static int make_recovery_code(struct hub_setup *setup)
