@@ -97,7 +97,13 @@ static void write_file(struct recent_log *log, const struct buf *added)
     if (fd >= 0) {
         close(fd);
     }
-    log->file_len = !is_written ? FILE_MAX : is_whole ? text->len : log->file_len + text->len;
+    if (!is_written) {
+        log->file_len = FILE_MAX;
+    } else if (is_whole) {
+        log->file_len = text->len;
+    } else {
+        log->file_len += text->len;
+    }
 }
 
 static void keep(struct recent_log *log, const char *text, size_t len, bool masks_numbers)

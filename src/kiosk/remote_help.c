@@ -116,6 +116,20 @@ void remote_help_run(struct shell *shell)
     shell->remote.look_ms = now_ms < shell->ending.quiet_ms ? shell->ending.quiet_ms : 0;
 }
 
+static enum remote_state state_after_printing(enum printer_job_state job)
+{
+    switch (job) {
+    case PRINTER_JOB_CONFIRMED:
+        return REMOTE_DONE;
+    case PRINTER_JOB_UNCONFIRMED:
+        return REMOTE_PRINT_UNCONFIRMED;
+    case PRINTER_JOB_WAITING:
+        return REMOTE_PRINTER_NOT_READY;
+    default:
+        return REMOTE_NO_PRINTER;
+    }
+}
+
 void remote_help_take_printer_notice(struct shell *shell, const struct printer_notice *notice)
 {
     if (notice->kind != PRINTER_NOTICE_JOB || notice->job_id != shell->remote.print_job ||
@@ -127,10 +141,6 @@ void remote_help_take_printer_notice(struct shell *shell, const struct printer_n
         printer_cancel(shell->printer, notice->job_id);
     }
     shell->remote.print_job = 0;
-    remote_agent_finish(shell->remote.agent,
-                        notice->job == PRINTER_JOB_CONFIRMED     ? REMOTE_DONE
-                        : notice->job == PRINTER_JOB_UNCONFIRMED ? REMOTE_PRINT_UNCONFIRMED
-                        : notice->job == PRINTER_JOB_WAITING     ? REMOTE_PRINTER_NOT_READY
-                                                                 : REMOTE_NO_PRINTER);
+    remote_agent_finish(shell->remote.agent, state_after_printing(notice->job));
     link_kick(shell->link);
 }

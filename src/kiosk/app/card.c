@@ -134,9 +134,12 @@ static void note_offer(struct app *app, const struct intent *intent)
 {
     struct visit *visit = &app->visit;
     bool has_saved = visit->rider.has_card && visit->rider.parts != 0;
-    int wanted = visit->draft.card.is_used                       ? card_lacks(visit->rider.parts)
-                 : !has_saved && intent->person.phone[0] != '\0' ? CARD_PARTS_ALL
-                                                                 : 0;
+    int wanted = 0;
+    if (visit->draft.card.is_used) {
+        wanted = card_lacks(visit->rider.parts);
+    } else if (!has_saved && intent->person.phone[0] != '\0') {
+        wanted = CARD_PARTS_ALL;
+    }
     bool is_offered = !clerk_is_in(&visit->staff.clerk) &&
                       !draft_is_discreet(&visit->draft, app->setup.catalogue);
     card_details_take(intent, &visit->draft, app->setup.catalogue, is_offered ? wanted : 0,

@@ -110,9 +110,10 @@ void listen_attach(struct app *app, struct draft_answer *answer)
 
 int64_t listen_find_awaited(const struct app *app)
 {
-    return listen_is_busy(app)            ? app->visit.listening.id
-           : app->visit.note.awaits_words ? app->visit.note.id
-                                          : 0;
+    if (listen_is_busy(app)) {
+        return app->visit.listening.id;
+    }
+    return app->visit.note.awaits_words ? app->visit.note.id : 0;
 }
 
 static void finish(struct app *app, enum listen_state outcome, struct effects *effects)

@@ -31,9 +31,10 @@ static const char *find_lack(const struct app *app, const struct draw_list *list
     case ACT_REOPEN:
         return app->visit.lookup.reason == 0 ? "why" : NULL;
     case ACT_LOOK_UP:
-        return draw_find_id(list, "field.number") != NULL      ? "field.number"
-               : draft_phone_is_whole(app->visit.lookup.phone) ? NULL
-                                                               : "field.phone";
+        if (draw_find_id(list, "field.number") != NULL) {
+            return "field.number";
+        }
+        return draft_phone_is_whole(app->visit.lookup.phone) ? NULL : "field.phone";
     default:
         return NULL;
     }

@@ -24,10 +24,16 @@ static enum diagnosis diagnose_failure(const struct app *app)
     if (link->problem != SYNC_UNREACHABLE) {
         return DIAGNOSIS_OF_HUB;
     }
-    return link->failure == FAILURE_NAME      ? DIAGNOSIS_NAME
-           : link->failure == FAILURE_ROUTE   ? DIAGNOSIS_ROUTE
-           : link->failure == FAILURE_REFUSED ? DIAGNOSIS_REFUSED
-                                              : DIAGNOSIS_SILENT;
+    switch (link->failure) {
+    case FAILURE_NAME:
+        return DIAGNOSIS_NAME;
+    case FAILURE_ROUTE:
+        return DIAGNOSIS_ROUTE;
+    case FAILURE_REFUSED:
+        return DIAGNOSIS_REFUSED;
+    default:
+        return DIAGNOSIS_SILENT;
+    }
 }
 
 enum diagnosis network_diagnose(const struct app *app)

@@ -86,11 +86,19 @@ static void take_requests(struct own_lookup *own, const json_t *rows)
 
 static enum own_trouble trouble_of(const char *refused)
 {
-    return str_equal(refused, "cannot_send")    ? OWN_CANNOT_SEND
-           : str_equal(refused, "too_often")    ? OWN_TOO_OFTEN
-           : str_equal(refused, "wrong_code")   ? OWN_WRONG
-           : str_equal(refused, "other_number") ? OWN_OTHER_NUMBER
-                                                : OWN_NO_ANSWER;
+    if (str_equal(refused, "cannot_send")) {
+        return OWN_CANNOT_SEND;
+    }
+    if (str_equal(refused, "too_often")) {
+        return OWN_TOO_OFTEN;
+    }
+    if (str_equal(refused, "wrong_code")) {
+        return OWN_WRONG;
+    }
+    if (str_equal(refused, "other_number")) {
+        return OWN_OTHER_NUMBER;
+    }
+    return OWN_NO_ANSWER;
 }
 
 /* The way back from the result leads past the number and the code. */

@@ -93,9 +93,13 @@ SDL_AudioDeviceID inputs_open(const char *wanted, SDL_AudioCallback take, void *
 
 void inputs_judge(const struct loudness *loudness, struct sound_input *input)
 {
-    input->state = loudness_is_dead(loudness)     ? INPUT_DEAD
-                   : loudness_is_steady(loudness) ? INPUT_STEADY
-                                                  : INPUT_VOICE;
+    if (loudness_is_dead(loudness)) {
+        input->state = INPUT_DEAD;
+    } else if (loudness_is_steady(loudness)) {
+        input->state = INPUT_STEADY;
+    } else {
+        input->state = INPUT_VOICE;
+    }
     input->level = loudness_grade_peak(loudness);
 }
 

@@ -52,10 +52,16 @@ static bool is_wanted(void *ctx)
 
 static const char *explain(enum status status)
 {
-    return status == ERR_BUSY        ? "it did not answer in time"
-           : status == ERR_IO        ? "it is not running, or it gave up"
-           : status == ERR_NOT_FOUND ? "the server offers no speech recognition"
-                                     : "its answer is not in the Wyoming protocol";
+    switch (status) {
+    case ERR_BUSY:
+        return "it did not answer in time";
+    case ERR_IO:
+        return "it is not running, or it gave up";
+    case ERR_NOT_FOUND:
+        return "the server offers no speech recognition";
+    default:
+        return "its answer is not in the Wyoming protocol";
+    }
 }
 
 static void check(struct recogniser *self)
@@ -64,9 +70,12 @@ static void check(struct recogniser *self)
     enum status status =
         wyoming_check(&(struct wyoming_call){&self->address, CHECK_LIMIT_MS, is_wanted, self});
     enum recogniser_health before = recogniser_get_health(self);
-    enum recogniser_health health = status != OK                         ? RECOGNISER_DOWN
-                                    : self->failed_jobs >= FAILURES_MOST ? RECOGNISER_FAILING
-                                                                         : RECOGNISER_READY;
+    enum recogniser_health health = RECOGNISER_READY;
+    if (status != OK) {
+        health = RECOGNISER_DOWN;
+    } else if (self->failed_jobs >= FAILURES_MOST) {
+        health = RECOGNISER_FAILING;
+    }
     if (!is_wanted(self) || health == before ||
         (status != OK && before == RECOGNISER_ABSENT && ++self->failed_checks < LOADING_CHECKS)) {
         return;

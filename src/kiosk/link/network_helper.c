@@ -207,10 +207,13 @@ static bool send_request(int fd, const struct network_request *request)
     char line[REQUEST_SIZE], name[2 * WIFI_SSID_MAX + 1], password[2 * WIFI_PASSWORD_MAX + 1];
     hex_encode((const unsigned char *)join->name.ssid, strlen(join->name.ssid), name);
     hex_encode((const unsigned char *)join->password, strlen(join->password), password);
-    int len = request->command == NETWORK_JOIN
-                  ? snprintf(line, sizeof line, "join %s %s %s %s\n", securities[join->security],
-                             join->is_hidden ? "hidden" : "visible", name, password)
-                  : snprintf(line, sizeof line, "%s\n", commands[request->command]);
+    int len;
+    if (request->command == NETWORK_JOIN) {
+        len = snprintf(line, sizeof line, "join %s %s %s %s\n", securities[join->security],
+                       join->is_hidden ? "hidden" : "visible", name, password);
+    } else {
+        len = snprintf(line, sizeof line, "%s\n", commands[request->command]);
+    }
     bool is_sent = send(fd, line, (size_t)len, MSG_NOSIGNAL) == len;
     wipe_memory(line, sizeof line);
     wipe_memory(password, sizeof password);

@@ -62,7 +62,10 @@ static int by_name(const void *a, const void *b)
 static int by_rank(const void *a, const void *b)
 {
     const struct clip *one = a, *other = b;
-    return one->rank != other->rank ? (one->rank < other->rank ? -1 : 1) : by_name(a, b);
+    if (one->rank != other->rank) {
+        return one->rank < other->rank ? -1 : 1;
+    }
+    return by_name(a, b);
 }
 
 /* Notes the sizes of these clips, which are sorted by name, and deletes every other file. */

@@ -118,9 +118,14 @@ static int answer(const json_t *input, struct output *output)
         return fail(EXIT_FAILED, "the fonts cannot be loaded; install fonts-noto-cjk");
     }
     enum status status = scene_open(input, output->render, &scene, why, sizeof why);
-    int result = status != OK         ? fail(status == ERR_PARSE ? EXIT_USAGE : EXIT_FAILED, why)
-                 : output->wanted > 0 ? write_picture(scene, output)
-                                      : write_report(scene, output);
+    int result;
+    if (status != OK) {
+        result = fail(status == ERR_PARSE ? EXIT_USAGE : EXIT_FAILED, why);
+    } else if (output->wanted > 0) {
+        result = write_picture(scene, output);
+    } else {
+        result = write_report(scene, output);
+    }
     scene_close(scene);
     render_destroy(output->render);
     return result;

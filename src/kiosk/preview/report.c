@@ -27,9 +27,11 @@ static const char *find_whole(const struct draw_list *list, struct box at, const
     const char *whole = NULL;
     for (const struct draw_cmd *cmd = NULL; (cmd = draw_next_node(list, cmd)) != NULL;) {
         if (!box_is_empty(box_intersect(cmd->box, at))) {
-            whole = strstr(cmd->node.name, words) != NULL    ? cmd->node.name
-                    : strstr(cmd->node.value, words) != NULL ? cmd->node.value
-                                                             : whole;
+            if (strstr(cmd->node.name, words) != NULL) {
+                whole = cmd->node.name;
+            } else if (strstr(cmd->node.value, words) != NULL) {
+                whole = cmd->node.value;
+            }
         }
     }
     return whole;

@@ -64,9 +64,13 @@ int bar_place(struct bar *bar, int width_px, int height_px)
 
 static enum bar_part find_button(const struct bar *bar, int x, int y)
 {
-    return box_contains(bar->boxes[BAR_MINIMISE], x, y) ? BAR_MINIMISE
-           : box_contains(bar->boxes[BAR_QUIT], x, y)   ? BAR_QUIT
-                                                        : BAR_NOTE;
+    if (box_contains(bar->boxes[BAR_MINIMISE], x, y)) {
+        return BAR_MINIMISE;
+    }
+    if (box_contains(bar->boxes[BAR_QUIT], x, y)) {
+        return BAR_QUIT;
+    }
+    return BAR_NOTE;
 }
 
 bool bar_take_event(struct bar *bar, const struct event *event, enum bar_part *chosen)
@@ -94,7 +98,13 @@ static void draw_part(struct bar *bar, enum bar_part part)
     int spare = box.w - measure_text(bar, part);
     colour back = dark;
     if (part != BAR_NOTE) {
-        back = part == bar->pressed ? grey : part == BAR_MINIMISE ? amber : white;
+        if (part == bar->pressed) {
+            back = grey;
+        } else if (part == BAR_MINIMISE) {
+            back = amber;
+        } else {
+            back = white;
+        }
         draw_rect(&bar->list, box, box.h / 4, back);
         box = box_inset(box, spare / 2, 0);
     }
