@@ -5,6 +5,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "features/booking/change.h"
 #include "features/booking/guest.h"
+#include "lib/db/columns.h"
 #include "lib/sqlite/db.h"
 
 #include "checker.h"
@@ -173,6 +174,18 @@ static bool has_scanned_since(const struct world *world, const char *ticket)
     return false;
 }
 
+#define HOLDER_COLUMNS(FIRST, NEXT)                                                                \
+    FIRST(HOLDER_COLUMN_TICKET, "b.ticket")                                                        \
+    NEXT(HOLDER_COLUMN_SESSION, "b.session")                                                       \
+    NEXT(HOLDER_COLUMN_IS_OFF, "b.state = 'cancelled'")                                            \
+    NEXT(HOLDER_COLUMN_TOLD_OFF, "coalesce(o.body ->> 'off', 0)")                                  \
+    NEXT(HOLDER_COLUMN_HAS_TOLD_HOURS,                                                             \
+         "b.starts_at = o.body ->> 'starts_at' AND b.ends_at = o.body ->> 'ends_at'")              \
+    NEXT(HOLDER_COLUMN_TOLD_WHERE, "o.body ->> 'where'")                                           \
+    NEXT(HOLDER_COLUMN_TURN_S, "b.turn_s")
+enum { COLUMNS_NUMBERED(HOLDER_COLUMNS) };
+#define HOLDER_SELECT "SELECT " COLUMNS_SQL(HOLDER_COLUMNS)
+
 /* The last op that told the holder anything has the words, if it is one of timetables.c. */
 static void check_holders(struct world *world, instant now)
 {
@@ -182,9 +195,8 @@ static void check_holders(struct world *world, instant now)
     const struct catalogue *catalogue = store_catalogue(hub);
     struct query *query = db_query(
         store_db(hub),
-        "SELECT b.ticket, b.session, b.state = 'cancelled', coalesce(o.body ->> 'off', 0),"
-        " b.starts_at = o.body ->> 'starts_at' AND b.ends_at = o.body ->> 'ends_at',"
-        " o.body ->> 'where', b.turn_s FROM booking b JOIN op o ON o.n = (SELECT t.n FROM op t"
+        HOLDER_SELECT
+        " FROM booking b JOIN op o ON o.n = (SELECT t.n FROM op t"
         "  WHERE t.ticket = b.ticket AND t.kind IN('book', 'rebook', 'tell', 'accept', 'check_in')"
         "  AND t.code IN('accepted', 'waiting') ORDER BY t.turn DESC LIMIT 1)"
         " WHERE b.ends_at > ?1 AND o.body ->> 'ends_at' IS NOT NULL AND 3 > (SELECT count(*)"
@@ -195,18 +207,21 @@ static void check_holders(struct world *world, instant now)
         "i", now);
     while (query_next(query)) {
         struct session_plan plan;
-        const char *ticket = query_text(query, 0);
-        bool is_off = query_int(query, 2) != 0;
+        const char *ticket = query_text(query, HOLDER_COLUMN_TICKET);
+        bool is_off = query_int(query, HOLDER_COLUMN_IS_OFF) != 0;
         /* A session's hours do not concern a holder with a turn. */
-        bool knows = is_off == (query_int(query, 3) != 0) &&
-                     (is_off || (catalogue_find_session(catalogue, query_text(query, 1), &plan) &&
-                                 (query_int(query, 4) != 0 || plan.series->bookable.turn_s > 0 ||
-                                  query_int(query, 6) >= 0) &&
-                                 str_equal(text_in(plan.where, LANG_ZH), query_text(query, 5))));
+        bool knows =
+            is_off == (query_int(query, HOLDER_COLUMN_TOLD_OFF) != 0) &&
+            (is_off ||
+             (catalogue_find_session(catalogue, query_text(query, HOLDER_COLUMN_SESSION), &plan) &&
+              (query_int(query, HOLDER_COLUMN_HAS_TOLD_HOURS) != 0 ||
+               plan.series->bookable.turn_s > 0 || query_int(query, HOLDER_COLUMN_TURN_S) >= 0) &&
+              str_equal(text_in(plan.where, LANG_ZH),
+                        query_text(query, HOLDER_COLUMN_TOLD_WHERE))));
         if (!knows && !is_to_be_told(rows, n, ticket) && !has_scanned_since(world, ticket)) {
             violation(world, "H",
                       "%s for %s is not as its holder was told, and nobody is to say so", ticket,
-                      query_text(query, 1));
+                      query_text(query, HOLDER_COLUMN_SESSION));
         }
     }
     free(rows);

@@ -1,10 +1,20 @@
 #include "namesakes.h"
 
 #include "base/str.h"
+#include "lib/db/columns.h"
 #include "lib/db/db.h"
 
 #include "actors.h"
 #include "checker.h"
+
+#define PAIR_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(PAIR_COLUMN_PERSON, "a.id")                                                              \
+    NEXT(PAIR_COLUMN_VERSION, "a.version")                                                         \
+    NEXT(PAIR_COLUMN_MERGE, "b.id")                                                                \
+    NEXT(PAIR_COLUMN_MERGE_VERSION, "b.version")                                                   \
+    NEXT(PAIR_COLUMN_STATE, "a.state")
+enum { COLUMNS_NUMBERED(PAIR_COLUMNS) };
+#define PAIR_SELECT "SELECT " COLUMNS_SQL(PAIR_COLUMNS)
 
 void namesakes_act(struct world *world)
 {
@@ -18,7 +28,8 @@ void namesakes_act(struct world *world)
     int64_t seen = 0;
     struct query *query = db_query(
         db,
-        "SELECT a.id, a.version, b.id, b.version, a.state FROM resident a"
+        PAIR_SELECT
+        " FROM resident a"
         " JOIN resident b ON b.id <> a.id WHERE a.state IN('here', 'in_hospital') ORDER BY 1, 3",
         "");
     while (query_next(query)) {
@@ -28,8 +39,11 @@ void namesakes_act(struct world *world)
                        "{\"by\":\"%s\",\"station\":\"demo\",\"estate\":\"mill\",\"building\":1,"
                        "\"person\":\"%s\",\"version\":%d,\"merge\":\"%s\",\"merge_version\":%d,"
                        "\"state\":\"%s\"}",
-                       world->staff[0].member.id, query_text(query, 0), (int)query_int(query, 1),
-                       query_text(query, 2), (int)query_int(query, 3), query_text(query, 4));
+                       world->staff[0].member.id, query_text(query, PAIR_COLUMN_PERSON),
+                       (int)query_int(query, PAIR_COLUMN_VERSION),
+                       query_text(query, PAIR_COLUMN_MERGE),
+                       (int)query_int(query, PAIR_COLUMN_MERGE_VERSION),
+                       query_text(query, PAIR_COLUMN_STATE));
         }
     }
     db_clear(db);

@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "features/riders/concern.h"
 #include "features/riders/sighting.h"
+#include "lib/db/columns.h"
 #include "lib/sqlite/db.h"
 
 #include "actors.h"
@@ -116,25 +117,39 @@ static void count_deadline(instant deadline, instant done_at, instant now, struc
     }
 }
 
+#define DEADLINE_COLUMNS(FIRST, NEXT)                                                              \
+    FIRST(DEADLINE_COLUMN_ANSWER_BY, "o.judged_at + 3600")                                         \
+    NEXT(DEADLINE_COLUMN_DUE_AT, "o.data ->> 'due_at'")                                            \
+    NEXT(DEADLINE_COLUMN_CLOSED_AT, "r.closed_at")                                                 \
+    NEXT(DEADLINE_COLUMN_ANSWERED_AT,                                                              \
+         "(SELECT e.at  FROM ticket_event e WHERE e.ticket = r.ticket"                             \
+         " AND e.kind IN('take', 'refuse', 'transfer')  ORDER BY e.turn LIMIT 1)")                 \
+    NEXT(DEADLINE_COLUMN_IS_REFUSED, "r.state = 'refused'")
+enum { COLUMNS_NUMBERED(DEADLINE_COLUMNS) };
+#define DEADLINE_SELECT "SELECT " COLUMNS_SQL(DEADLINE_COLUMNS)
+
 static void check_concern_board(struct world *world, struct kiosk_node *kiosk, const char *station)
 {
     struct arena arena = {0};
     struct concerns shown, expected = {0};
     instant now = WORLD_START_S + world->now_ms / 1000;
     concern_read(kiosk->app, station, "question", now, &arena, &shown);
-    struct query *query = db_query(
-        store_db(world->hub.ctl),
-        "SELECT o.judged_at + 3600, o.data ->> 'due_at', r.closed_at, (SELECT e.at"
-        "  FROM ticket_event e WHERE e.ticket = r.ticket AND e.kind IN('take', 'refuse', 'transfer')"
-        "  ORDER BY e.turn LIMIT 1), r.state = 'refused' FROM request r JOIN op o ON o.n = r.op"
-        " JOIN kiosk k ON k.id = r.kiosk WHERE k.station = ?1 AND r.kind = 'question'"
-        " AND (r.state <> 'withdrawn' OR r.closed_at > o.data ->> 'due_at')"
-        " ORDER BY o.n DESC LIMIT ?2",
-        "si", station, (int64_t)CONCERNS_COUNTED);
+    struct query *query =
+        db_query(store_db(world->hub.ctl),
+                 DEADLINE_SELECT
+                 " FROM request r JOIN op o ON o.n = r.op"
+                 " JOIN kiosk k ON k.id = r.kiosk WHERE k.station = ?1 AND r.kind = 'question'"
+                 " AND (r.state <> 'withdrawn' OR r.closed_at > o.data ->> 'due_at')"
+                 " ORDER BY o.n DESC LIMIT ?2",
+                 "si", station, (int64_t)CONCERNS_COUNTED);
     for (; query_next(query); expected.n++) {
-        count_deadline(query_int(query, 0), query_int(query, 3), now, &expected.answered);
-        if (query_int(query, 4) == 0 || query_int(query, 2) > query_int(query, 1)) {
-            count_deadline(query_int(query, 1), query_int(query, 2), now, &expected.settled);
+        count_deadline(query_int(query, DEADLINE_COLUMN_ANSWER_BY),
+                       query_int(query, DEADLINE_COLUMN_ANSWERED_AT), now, &expected.answered);
+        if (query_int(query, DEADLINE_COLUMN_IS_REFUSED) == 0 ||
+            query_int(query, DEADLINE_COLUMN_CLOSED_AT) >
+                query_int(query, DEADLINE_COLUMN_DUE_AT)) {
+            count_deadline(query_int(query, DEADLINE_COLUMN_DUE_AT),
+                           query_int(query, DEADLINE_COLUMN_CLOSED_AT), now, &expected.settled);
         }
     }
     if (shown.n != expected.n || shown.answered.kept != expected.answered.kept ||

@@ -18,6 +18,7 @@
 #include "kiosk/screens/dump.h"
 #include "kiosk/screens/screens.h"
 #include "kiosk/transcripts/visitor.h"
+#include "lib/db/columns.h"
 #include "service/public/report_code.h"
 #include "service/public/switch.h"
 #include "support/check.h"
@@ -35,25 +36,35 @@ struct filed {
     json_t *facts; /* all that must be the same */
 };
 
+#define FILED_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(FILED_COLUMN_TICKET, "r.ticket")                                                         \
+    NEXT(FILED_COLUMN_OP, "r.op")                                                                  \
+    NEXT(FILED_COLUMN_BODY, "o.body")                                                              \
+    NEXT(FILED_COLUMN_KIND, "r.kind")                                                              \
+    NEXT(FILED_COLUMN_URGENCY, "r.urgency")                                                        \
+    NEXT(FILED_COLUMN_GRID, "r.grid")                                                              \
+    NEXT(FILED_COLUMN_DUE_AT, "r.due_at")
+enum { COLUMNS_NUMBERED(FILED_COLUMNS) };
+#define FILED_SELECT "SELECT " COLUMNS_SQL(FILED_COLUMNS)
+
 static struct filed read_last(void)
 {
     struct query *row =
         db_query(world.store->db,
-                 "SELECT r.ticket, r.op, o.body, r.kind, r.urgency, r.grid, r.due_at"
-                 " FROM request r JOIN op o ON o.n = r.op ORDER BY r.op DESC",
-                 "");
+                 FILED_SELECT " FROM request r JOIN op o ON o.n = r.op ORDER BY r.op DESC", "");
     if (!query_next(row)) {
         return (struct filed){"", NULL};
     }
     struct ledger_call call = {
         .store = world.store, .keys = &world.hub_keys, .arena = &paper.arena};
-    int64_t op = query_int(row, 1);
-    json_t *body = json_loads(query_text(row, 2), 0, NULL);
-    struct filed filed = {TEXT("%s", query_text(row, 0)),
-                          json_pack("{ss ss ss sI sO?}", "kind", query_text(row, 3), "urgency",
-                                    query_text(row, 4), "grid", query_text(row, 5), "due_minute",
-                                    (json_int_t)(query_int(row, 6) / MINUTE_S), "fields",
-                                    json_object_get(body, "fields"))};
+    int64_t op = query_int(row, FILED_COLUMN_OP);
+    json_t *body = json_loads(query_text(row, FILED_COLUMN_BODY), 0, NULL);
+    struct filed filed = {TEXT("%s", query_text(row, FILED_COLUMN_TICKET)),
+                          json_pack("{ss ss ss sI sO?}", "kind", query_text(row, FILED_COLUMN_KIND),
+                                    "urgency", query_text(row, FILED_COLUMN_URGENCY), "grid",
+                                    query_text(row, FILED_COLUMN_GRID), "due_minute",
+                                    (json_int_t)(query_int(row, FILED_COLUMN_DUE_AT) / MINUTE_S),
+                                    "fields", json_object_get(body, "fields"))};
     query_end(row);
     json_decref(body);
     json_object_set_new(filed.facts, "person", ledger_open(&call, op));

@@ -6,6 +6,7 @@
 #include "features/care/months/run.h"
 #include "features/care/standing.h"
 #include "features/stats/indicators/measure.h"
+#include "lib/db/columns.h"
 #include "lib/db/db.h"
 #include "support/check.h"
 
@@ -239,32 +240,43 @@ static void hear_news(struct run *run, int station, struct needs needs, const ch
     run->met[is_transfer ? MET_LATE_TRANSFER : MET_MESSAGE]++;
 }
 
+#define MESSAGE_COLUMNS(FIRST, NEXT)                                                               \
+    FIRST(MESSAGE_COLUMN_WAY, "way")                                                               \
+    NEXT(MESSAGE_COLUMN_TOPIC, "topic")                                                            \
+    NEXT(MESSAGE_COLUMN_TEXT, "text")                                                              \
+    NEXT(MESSAGE_COLUMN_MEMBER, "member")                                                          \
+    NEXT(MESSAGE_COLUMN_REF, "ref")
+enum { COLUMNS_NUMBERED(MESSAGE_COLUMNS) };
+#define MESSAGE_SELECT "SELECT " COLUMNS_SQL(MESSAGE_COLUMNS)
+
 /* A text may have to wait for the limits of its phone. */
 static void hear_station(struct run *run, int station, struct needs needs)
 {
     int posts = 0, texts = 0;
-    struct query *query = db_query(store_db(hub_of(run)),
-                                   "SELECT way, topic, text, member, ref FROM notification"
-                                   " WHERE created_at > ?1 AND station = ?2"
-                                   " AND state IN('sent', 'queued')"
-                                   " AND topic NOT IN('chain', 'alarm', 'alarm_end')"
-                                   /* The reminders of calls and returns have their own tests. */
-                                   " AND substr(key, 1, 13) <> 'news/returns/'"
-                                   " AND substr(key, 1, 11) <> 'news/stays/'"
-                                   " AND substr(key, 1, 11) <> 'news/calls/' ORDER BY id",
-                                   "is", run->heard_until, station_ids[station]);
+    struct query *query =
+        db_query(store_db(hub_of(run)),
+                 MESSAGE_SELECT " FROM notification"
+                                " WHERE created_at > ?1 AND station = ?2"
+                                " AND state IN('sent', 'queued')"
+                                " AND topic NOT IN('chain', 'alarm', 'alarm_end')"
+                                /* The reminders of calls and returns have their own tests. */
+                                " AND substr(key, 1, 13) <> 'news/returns/'"
+                                " AND substr(key, 1, 11) <> 'news/stays/'"
+                                " AND substr(key, 1, 11) <> 'news/calls/' ORDER BY id",
+                 "is", run->heard_until, station_ids[station]);
     while (query_next(query)) {
-        if (!str_equal(query_text(query, 1), "staff_news")) {
-            run->met[MET_CALL] += str_equal(query_text(query, 0), "call");
+        if (!str_equal(query_text(query, MESSAGE_COLUMN_TOPIC), "staff_news")) {
+            run->met[MET_CALL] += str_equal(query_text(query, MESSAGE_COLUMN_WAY), "call");
             /* An alert also asks the neighbouring station for help. */
-            if (!str_equal(query_text(query, 4), station_ids[run->watched])) {
+            if (!str_equal(query_text(query, MESSAGE_COLUMN_REF), station_ids[run->watched])) {
                 run_fail(run, NULL, "somebody was alerted about a station without watches");
             }
-        } else if (str_equal(query_text(query, 0), "post")) {
-            hear_news(run, station, needs, query_text(query, 2));
+        } else if (str_equal(query_text(query, MESSAGE_COLUMN_WAY), "post")) {
+            hear_news(run, station, needs, query_text(query, MESSAGE_COLUMN_TEXT));
             posts++;
         } else {
-            texts += str_equal(query_text(query, 3), run->clerks[station].member.id);
+            texts +=
+                str_equal(query_text(query, MESSAGE_COLUMN_MEMBER), run->clerks[station].member.id);
         }
     }
     if (texts != posts) {
