@@ -70,11 +70,13 @@ void street_hire(struct store *store, const struct env *env, struct member *memb
     struct verdict verdict;
     struct apply_context context = {.arrived_at = env->wall(env->ctx), .by_staff = true};
     (void)snprintf(member->name, sizeof member->name, "%.40s", member->id);
-    (void)snprintf(member->grids, sizeof member->grids,
-                   member->role != MEMBER_OFFICER             ? "%.0s"
-                   : str_equal(member->station, LIFE_STATION) ? "g1%.0s"
-                                                              : "%s-grid",
-                   member->station);
+    if (member->role != MEMBER_OFFICER) {
+        member->grids[0] = '\0';
+    } else if (str_equal(member->station, LIFE_STATION)) {
+        (void)snprintf(member->grids, sizeof member->grids, "g1");
+    } else {
+        (void)snprintf(member->grids, sizeof member->grids, "%s-grid", member->station);
+    }
     member->is_active = true;
     badge_make(env, code);
     must(member_lock(env, code, pin, &contact_cost_least, member), "a badge");
@@ -104,9 +106,12 @@ static const char *put_details(struct street *street, int64_t i)
 {
     static const char *const classes[] = {"low-income", "old-alone very-old", "disabled"};
     int64_t spread = i * 7919;
-    const char *class = i % (street->size.residents / 3) == 7 ? "child-in-need"
-                        : i % 10 == 0                         ? classes[i / 10 % 3]
-                                                              : "";
+    const char *class = "";
+    if (i % (street->size.residents / 3) == 7) {
+        class = "child-in-need";
+    } else if (i % 10 == 0) {
+        class = classes[i / 10 % 3];
+    }
     return arena_printf(&street->arena,
                         "\"sex\":\"%s\",\"born\":\"%d-%02d-%02d\",\"classes\":\"%s\"",
                         i % 2 == 0 ? "f" : "m", (int)(1930 + spread % 89),
@@ -242,7 +247,11 @@ static instant live_request(struct life *life, struct story *story)
     } else {
         send_op(life, story, OP_CONFIRM, ",\"rating\":5", NULL);
     }
-    return goes_on ? story_within(life, ++story->n == 1 ? 4 : 48) : 0;
+    if (!goes_on) {
+        return 0;
+    }
+    story->n++;
+    return story_within(life, story->n == 1 ? 4 : 48);
 }
 
 static instant live_booking(struct life *life, struct story *story)

@@ -88,9 +88,12 @@ static bool always_differs(const char *table, const char *column)
 static void put_column(const char *table, const char *name, const char *type, struct buf *add,
                        struct buf *remove)
 {
-    const char *differs = always_differs(table, name)        ? "1"
-                          : is_listed(station_columns, name) ? "l.is_far"
-                                                             : NULL;
+    const char *differs = NULL;
+    if (always_differs(table, name)) {
+        differs = "1";
+    } else if (is_listed(station_columns, name)) {
+        differs = "l.is_far";
+    }
     if (differs != NULL && str_equal(type, "TEXT")) {
         /* An empty station means all stations, and any other empty text means none. */
         buf_printf(add, "iif(%s AND t.%s NOT IN(%s), l.mark || substr(t.%s, 2), t.%s)", differs,
@@ -361,9 +364,10 @@ static const char *read_page(struct crawl *crawl, const struct crawled_page *at)
     struct ledger_place place = {.station = "demo"};
     str_copy(place.path, sizeof place.path, at->path);
     struct outline page = ledger_make(&crawl->asker, &place, &crawl->arena).outline;
-    int links = at->text != NULL || at->depth == DEPTH_MAX ? 0
-                : at->depth == 0                           ? PAGES_MAX
-                                                           : LINKS_OF_A_PAGE;
+    int links = 0;
+    if (at->text == NULL && at->depth != DEPTH_MAX) {
+        links = at->depth == 0 ? PAGES_MAX : LINKS_OF_A_PAGE;
+    }
     for (size_t i = 0; i < page.n; i++) {
         const struct outline_part *part = &page.parts[i];
         buf_printf(&words, "%s %s %s; ", or_empty(part->label), or_empty(part->line),

@@ -105,7 +105,10 @@ static const unsigned char *choose_contact(struct script *script, size_t i, enum
     if (op_makes_ticket(kind)) {
         script->booker = i;
     }
-    return script->contacts[kind == OP_ENTRUST ? script->booker : kind == OP_CARD ? 0 : i];
+    if (kind == OP_ENTRUST) {
+        return script->contacts[script->booker];
+    }
+    return script->contacts[kind == OP_CARD ? 0 : i];
 }
 
 bool step_is_imported(const struct step *step)

@@ -21,10 +21,16 @@ static instant find_timer(struct store *hub, const char *kind, const char *key)
 /* Most timers accept the key of a record that does not exist. */
 static const char *choose_key(const char *kind)
 {
-    return str_equal(kind, "miss")             ? large
-           : str_equal(kind, "tidy")           ? "day"
-           : str_equal(kind, "resident_marks") ? "0"
-                                               : "";
+    if (str_equal(kind, "miss")) {
+        return large;
+    }
+    if (str_equal(kind, "tidy")) {
+        return "day";
+    }
+    if (str_equal(kind, "resident_marks")) {
+        return "0";
+    }
+    return "";
 }
 
 static void test_kind(struct world *world, const struct due_kind *kind)

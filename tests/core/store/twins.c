@@ -282,9 +282,14 @@ static void put_differences(const struct twins_node nodes[2], const char *name,
         read_state(&states[i], likeness.sql, now);
     }
     for (size_t r = 0, t = 0; r < states[0].len || t < states[1].len;) {
-        int order = r == states[0].len   ? 1
-                    : t == states[1].len ? -1
-                                         : strcmp(states[0].lines[r], states[1].lines[t]);
+        int order;
+        if (r == states[0].len) {
+            order = 1;
+        } else if (t == states[1].len) {
+            order = -1;
+        } else {
+            order = strcmp(states[0].lines[r], states[1].lines[t]);
+        }
         const char *line = order <= 0 ? states[0].lines[r] : states[1].lines[t];
         if (order > 0 ||
             (order < 0 && !twins_has_word(allowed, arena_printf(&arena, "+%.*s",

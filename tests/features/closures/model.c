@@ -16,11 +16,15 @@ static bool has_slot(const struct model_station *model, const uint64_t *rows, in
 {
     int day = slot / DAY;
     bool is_monday = model->is_worked[day] && find_week(model, slot)->shifts_as_monday;
-    return (rows[model->is_holiday[day] ? HOLIDAY_ROW
-                 : is_monday            ? 0
-                                        : find_weekday(day)] >>
-                slot % DAY &
-            1) != 0;
+    int row;
+    if (model->is_holiday[day]) {
+        row = HOLIDAY_ROW;
+    } else if (is_monday) {
+        row = 0;
+    } else {
+        row = find_weekday(day);
+    }
+    return (rows[row] >> slot % DAY & 1) != 0;
 }
 
 bool model_is_open(const struct model_station *model, int slot)

@@ -498,7 +498,10 @@ static int name_everybody(struct history *h)
             presence_find(catalogue, catalogue_find_station(catalogue, "demo"),
                           is_night ? at_slot(day * DAY) + starts_s : at_slot(staffed))
                 .phone.duty;
-        const char *expected = is_night && !h->model.has_night_phone ? "" : day <= 7 ? "li" : "wu";
+        const char *expected = day <= 7 ? "li" : "wu";
+        if (is_night && !h->model.has_night_phone) {
+            expected = "";
+        }
         /* On a holiday, the desk may still be staffed when the night begins. */
         if (!is_night || !model_is_working(&h->model, day * DAY + starts_s / SLOT_S)) {
             CHECK_STR(named != NULL ? named->member : "", expected);

@@ -344,8 +344,12 @@ static void step(struct history *h)
         rename_on_home(h);
     } else if (choice < 50) {
         publish(h, choice < 28 ? &h->office.head : &h->kiosk);
+    } else if (choice < 60) {
+        translate(h);
+    } else if (choice < 72) {
+        take_back(h);
     } else if (choice < 88) {
-        (choice < 60 ? translate : choice < 72 ? take_back : pass_day)(h);
+        pass_day(h);
     } else {
         h->is_offline = !h->is_offline;
     }

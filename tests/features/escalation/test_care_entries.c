@@ -133,9 +133,13 @@ static const char *answer(void *ctx, const char *subject, const struct ledger_fi
     const char *name = field->name;
     (void)subject;
     const struct row *row = ctx;
-    return str_equal(name, "back")                                          ? "2026-12-05"
-           : str_equal(name, "leaves") && str_equal(row->result, "planned") ? "2026-12-04"
-                                                                            : NULL;
+    if (str_equal(name, "back")) {
+        return "2026-12-05";
+    }
+    if (str_equal(name, "leaves") && str_equal(row->result, "planned")) {
+        return "2026-12-04";
+    }
+    return NULL;
 }
 
 static struct ledger_page read_page(struct trial *trial, const struct row *row, const char *path,
@@ -158,15 +162,25 @@ static struct ledger_page read_page(struct trial *trial, const struct row *row, 
     return ledger_make_with(&asker, place, &memory, &scene->arena);
 }
 
+static const char *find_place_word(const char *label, char after)
+{
+    switch (after) {
+    case 'H':
+        return "ome";
+    case 'A':
+        return "way";
+    case 'P':
+        return "hospital";
+    case 'E':
+        return strstr(label, "Discharged") != NULL ? "evacuated" : "Moved";
+    default:
+        return "";
+    }
+}
+
 static bool names_place(const char *label, char after)
 {
-    const char *word = after == 'H'   ? "ome"
-                       : after == 'A' ? "way"
-                       : after == 'P' ? "hospital"
-                       : after == 'E'
-                           ? (strstr(label, "Discharged") != NULL ? "evacuated" : "Moved")
-                           : "";
-    return strstr(label, word) != NULL;
+    return strstr(label, find_place_word(label, after)) != NULL;
 }
 
 /* Returns the op of the row's button, or NULL if there is none. */
@@ -191,10 +205,9 @@ static const struct ledger_deed *find_deed(struct trial *trial, const struct sub
            "the button does not say where she is");
     if (part->deed == NULL) {
         bool is_move = str_equal(row->result, "moved");
-        page = read_page(trial, row, part->go,
-                         is_move                          ? NULL
-                         : str_equal(row->result, "away") ? STEPS("back.10")
-                                                          : STEPS("1204", "1205"));
+        const char *const *dates =
+            str_equal(row->result, "away") ? STEPS("back.10") : STEPS("1204", "1205");
+        page = read_page(trial, row, part->go, is_move ? NULL : dates);
         part = ledger_page_part(&page, is_move ? "move.end" : "care.save");
     }
     return part != NULL ? part->deed : NULL;
@@ -257,13 +270,17 @@ static void foresee(struct subject *one)
     int said_on = letter != NULL;
     one->place = letter != NULL ? (enum care_place)(letter - letters) : one->before;
     one->is_sought = after == '!';
-    one->asked_on = one->place == CARE_AT_HOME   ? 0
-                    : one->place != CARE_IS_AWAY ? said_on + 7
-                    : said_on == 1               ? NEW_BACK
-                                                 : FIRST_BACK;
-    one->rings_on = one->place == CARE_AT_HOME       ? 2
-                    : one->place == CARE_IN_HOSPITAL ? one->asked_on
-                                                     : one->asked_on + 1;
+    if (one->place == CARE_AT_HOME) {
+        one->asked_on = 0;
+        one->rings_on = 2;
+        return;
+    }
+    if (one->place == CARE_IS_AWAY) {
+        one->asked_on = said_on == 1 ? NEW_BACK : FIRST_BACK;
+    } else {
+        one->asked_on = said_on + 7;
+    }
+    one->rings_on = one->place == CARE_IN_HOSPITAL ? one->asked_on : one->asked_on + 1;
 }
 
 /* ---- afterwards ---- */
@@ -286,11 +303,13 @@ static void check_place(struct trial *trial, struct store *store, const struct s
     expect(trial, one, has_moved || (is_open && standing.place == one->place), "she is elsewhere");
     if (store == trial->scene.hub) {
         CHECK(people_find(store, one->id, &person));
-        expect(trial, one,
-               person.state == (has_moved                        ? PERSON_MOVED
-                                : one->place == CARE_IN_HOSPITAL ? PERSON_IN_HOSPITAL
-                                                                 : PERSON_HERE),
-               "the register disagrees");
+        enum person_state expected = PERSON_HERE;
+        if (has_moved) {
+            expected = PERSON_MOVED;
+        } else if (one->place == CARE_IN_HOSPITAL) {
+            expected = PERSON_IN_HOSPITAL;
+        }
+        expect(trial, one, person.state == expected, "the register disagrees");
     }
 }
 

@@ -41,7 +41,10 @@ static const char *read_tag(struct scene *scene)
 {
     struct ledger_page page = open_path(scene, &LIU->member, "response/who");
     const struct outline_part *row = ledger_page_part(&page, "ward.1");
-    return row == NULL ? "no row" : row->tag != NULL ? row->tag : "";
+    if (row == NULL) {
+        return "no row";
+    }
+    return row->tag != NULL ? row->tag : "";
 }
 
 static void test_a_response_tells_the_staff_even_at_night(struct scene *scene)
@@ -276,7 +279,7 @@ static void test_an_offline_kiosk_takes_any_day_of_return(struct scene *scene)
 
 int main(void)
 {
-    static void (*const tests[])(struct scene * scene) = {
+    static void (*const tests[])(struct scene *scene) = {
         test_a_response_tells_the_staff_even_at_night,
         test_the_list_shows_the_latest_entry,
         test_an_earlier_releases_move_stays_until_it_is_undone,

@@ -428,13 +428,13 @@ static void test_removed_words_leave_the_log(struct stage *stage)
                 {OP_CONCERN_WORDS, NULL}};
     for (size_t i = 0; i < 2 * sizeof ways / sizeof ways[0]; i++) {
         enum op_kind kind = ways[i / 2].kind;
+        const char *about;
         if (kind == OP_CONCERN_WORDS) {
             close_concern(stage);
+            about = P("'ticket':'%s'", stage->ticket);
+        } else {
+            about = P("%s,%s", post(stage, kind == OP_POST ? SECRET : "台灯"), ways[i / 2].members);
         }
-        const char *about =
-            kind == OP_CONCERN_WORDS
-                ? P("'ticket':'%s'", stage->ticket)
-                : P("%s,%s", post(stage, kind == OP_POST ? SECRET : "台灯"), ways[i / 2].members);
         if (kind != OP_POST) {
             CHECK_INT(send(stage, &stage->officer, kind, P("%s,'zh':'" SECRET "'", about)),
                       REASON_NONE);

@@ -40,7 +40,10 @@ static const char *working(struct office *office)
     CHECK_INT(notification_can_send(office->store, "demo", MESSAGING_TEXT, "t"), texts);
     CHECK_INT(notification_can_send(office->store, "demo", MESSAGING_CALL, "c"), calls);
     CHECK_INT(channel.failing_since == 0, texts && calls);
-    return texts && calls ? "both" : texts ? "texts" : calls ? "calls" : "neither";
+    if (texts) {
+        return calls ? "both" : "texts";
+    }
+    return calls ? "calls" : "neither";
 }
 
 static void test_a_call_does_not_hide_that_texts_fail(struct office *office)

@@ -504,9 +504,13 @@ static void test_what_was_removed(struct office *office)
         office->world.clock.wall += 20 * (instant)DAY_S;
         world_hub_time(&office->world);
         CHECK_INT(office_claim(office), 0);
-        CHECK_STR(office_states(office, "erased"), day < 20   ? "queued:"
-                                                   : day < 80 ? "failed:no_number"
-                                                              : "");
+        const char *expected = "";
+        if (day < 20) {
+            expected = "queued:";
+        } else if (day < 80) {
+            expected = "failed:no_number";
+        }
+        CHECK_STR(office_states(office, "erased"), expected);
     }
     CHECK_INT(office_add(office, TEXT("later", op)), 0);
     CHECK_INT(world_int(office->store, "SELECT count(*) FROM channel_try"), 0);

@@ -13,10 +13,16 @@ static const int answers[] = {MESSAGING_SENT,     MESSAGING_RETRY,   MESSAGING_T
 
 static const char *name_final_state(int answer)
 {
-    return answer == MESSAGING_SENT      ? "sent:"
-           : answer == MESSAGING_UNKNOWN ? "unknown:no"
-           : answer == CUT               ? "unknown:interrupted"
-                                         : "withdrawn:no";
+    switch (answer) {
+    case MESSAGING_SENT:
+        return "sent:";
+    case MESSAGING_UNKNOWN:
+        return "unknown:no";
+    case CUT:
+        return "unknown:interrupted";
+    default:
+        return "withdrawn:no";
+    }
 }
 
 static void add_channels(struct office *office, enum messaging_kind kind, size_t round)

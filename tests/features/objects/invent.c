@@ -56,6 +56,14 @@ static json_t *invent_reference(struct inventor *inventor, uint64_t kinds)
 static void fill(struct inventor *inventor, const struct shape *shape, json_t *object,
                  int per_mille);
 
+static uint64_t find_referred_kinds(const struct rule *rule, const char *key)
+{
+    if (str_equal(key, "category")) {
+        return KIND(CATEGORY);
+    }
+    return rule->type == VALUE_REF ? rule->refs : KIND(SERIES) | KIND(REQUEST);
+}
+
 static json_t *invent(struct inventor *inventor, const struct rule *rule)
 {
     static const char *const icons[] = {"doc", "book", "users", "gift"};
@@ -105,9 +113,7 @@ static json_t *invent(struct inventor *inventor, const struct rule *rule)
         }
         return value;
     default:
-        return invent_reference(inventor, str_equal(key, "category") ? KIND(CATEGORY)
-                                          : rule->type == VALUE_REF  ? rule->refs
-                                                                    : KIND(SERIES) | KIND(REQUEST));
+        return invent_reference(inventor, find_referred_kinds(rule, key));
     }
 }
 

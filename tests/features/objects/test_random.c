@@ -35,9 +35,13 @@ static const char *pick_object(struct trial *trial, int attempt)
     const struct object_entry *all = NULL;
     size_t n = objects_list(trial->inventor.studio, trial->inventor.kind, LANG_ZH,
                             &trial->office.arena, &all);
-    return n == 0         ? "none"
-           : attempt >= 3 ? all[(n - 1 + n * ATTEMPTS_MAX - (size_t)(attempt - 3)) % n].id
-                          : all[rng_range(&trial->inventor.rng, 0, (int64_t)n - 1)].id;
+    if (n == 0) {
+        return "none";
+    }
+    if (attempt >= 3) {
+        return all[(n - 1 + n * ATTEMPTS_MAX - (size_t)(attempt - 3)) % n].id;
+    }
+    return all[rng_range(&trial->inventor.rng, 0, (int64_t)n - 1)].id;
 }
 
 static bool put_repaired(struct trial *trial, struct object_change change, json_t *object)
@@ -78,9 +82,14 @@ static bool attempt_action(struct trial *trial, enum action action, int attempt)
     inventor->first_day = day_of_instant(office->world.clock.wall);
     if (inventor->kind == CONTENT_CALENDAR) {
         /* Only a past year can be retired. */
-        int year = action == EDIT   ? (int)strtol(id, NULL, 10)
-                   : action == COPY ? 2025 - trial->year++
-                                    : 2027 + trial->year++;
+        int year;
+        if (action == EDIT) {
+            year = (int)strtol(id, NULL, 10);
+        } else if (action == COPY) {
+            year = 2025 - trial->year++;
+        } else {
+            year = 2027 + trial->year++;
+        }
         json_object_set_new(object, "id", json_sprintf("%d", year));
         inventor->first_day = day_of_date((struct date){year, 3, 1});
     }

@@ -10,7 +10,7 @@
 #include "support/check.h"
 
 #define SEASON(id)                                                                                 \
-    "{'id':'" id "','station':'demo','audience':'resident','name':'春节','from':'2027-02-01',"   \
+    "{'id':'" id "','station':'demo','audience':'resident','name':'春节','from':'2027-02-01',"     \
     "'until':'2027-02-20','items':[{'id':'ask','icon':'doc','name':'办事','target':'requests'}]}"
 #define MOVE(id)                                                                                   \
     "{'id':'" id "','station':'demo','session':'choir.2026-12-22','starts':'18:30',"               \
@@ -102,7 +102,10 @@ static void test_single_offers_are_those_of_the_lists(const json_t *content)
             const json_t *offer = json_array_get(offers, i);
             const char *ref = json_word(offer, "ref");
             bool is_rooms = str_equal(json_word(offer, "target"), "rooms");
-            const char *kind = g > 0 ? group : is_rooms ? "room" : "category";
+            const char *kind = group;
+            if (g == 0) {
+                kind = is_rooms ? "room" : "category";
+            }
             json_t *single = offer_for(mechanisms, content, kind, ref);
             CHECK(ref[0] != '\0' || is_rooms ? json_equal(single, offer) : single == NULL);
             found += single != NULL;

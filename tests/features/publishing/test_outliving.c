@@ -310,13 +310,22 @@ static bool is_found(const struct look *look)
     return !ended_is_object(look->catalogue, look->kind, look->id, look->now);
 }
 
+static enum menu_target find_target(enum content_kind kind)
+{
+    switch (kind) {
+    case CONTENT_SERIES:
+        return MENU_SERIES;
+    case CONTENT_QUEUE:
+        return MENU_QUEUE;
+    default:
+        return MENU_SUPPLIES;
+    }
+}
+
 /* The search finds it, and its tile is shown. */
 static bool is_offered(const struct look *look)
 {
-    struct menu_item tile = {.ref = look->id,
-                             .target = look->kind == CONTENT_SERIES  ? MENU_SERIES
-                                       : look->kind == CONTENT_QUEUE ? MENU_QUEUE
-                                                                     : MENU_SUPPLIES};
+    struct menu_item tile = {.ref = look->id, .target = find_target(look->kind)};
     CHECK_INT(ended_find_offer(look->catalogue, "demo", &tile, look->now) == TILE_ENDED,
               !is_found(look));
     return is_found(look);

@@ -152,7 +152,10 @@ static const char *try_again(struct scene *s, const char *table)
 {
     struct import_plan plan = import(s, table, false);
     const struct import_line *added = plan.lines[IMPORT_NEW].first;
-    return added == NULL ? "not added" : added->doubt != NULL ? "doubted" : "added";
+    if (added == NULL) {
+        return "not added";
+    }
+    return added->doubt != NULL ? "doubted" : "added";
 }
 
 /* `is_old`: an earlier release has made the correction, and has kept nothing of her former name. */

@@ -755,7 +755,13 @@ static void play(struct stage *s, int64_t seed)
     for (; s->step < STEPS && check_failures == 0; s->step++) {
         size_t roll = draw(s, 10);
         s->world.clock.wall += 11 * (instant)MINUTE_S;
-        (roll == 0 ? act_and_restore : roll == 1 ? reconnect : act)(s);
+        if (roll == 0) {
+            act_and_restore(s);
+        } else if (roll == 1) {
+            reconnect(s);
+        } else {
+            act(s);
+        }
         world_hub_time(&s->world);
         check_model(s);
     }

@@ -54,13 +54,18 @@ static void compare_session(struct history *h, const char *who, struct date_of d
     const struct model_session *expected = model_session(&h->model, date);
     struct hours hours = hours_of(plan->starts_at, plan->ends_at);
     bool is_past_slot = plan->series->is_room && hours.end <= history_now(h);
-    const char *wrong = !expected->exists                            ? "it should not exist"
-                        : !is_same_hours(hours, expected->hours)     ? "other hours"
-                        : find_place(plan->where) != expected->where ? "another place"
-                        : !has_timetable(plan->series, expected->timetable.of) ? "other rules"
-                        : !is_past_slot && plan->is_withdrawn != expected->is_off
-                            ? (expected->is_off ? "it should be off" : "it should take place")
-                            : NULL;
+    const char *wrong = NULL;
+    if (!expected->exists) {
+        wrong = "it should not exist";
+    } else if (!is_same_hours(hours, expected->hours)) {
+        wrong = "other hours";
+    } else if (find_place(plan->where) != expected->where) {
+        wrong = "another place";
+    } else if (!has_timetable(plan->series, expected->timetable.of)) {
+        wrong = "other rules";
+    } else if (!is_past_slot && plan->is_withdrawn != expected->is_off) {
+        wrong = expected->is_off ? "it should be off" : "it should take place";
+    }
     if (wrong != NULL) {
         check_fail("session: %s: the %s has %s, %s", wrong, who, content_session(h, date),
                    history_say_hours(h, hours));
@@ -193,10 +198,13 @@ struct terms checks_read_terms(struct history *h, struct holder *holder)
 /* In seconds. It is -1 while a party with a place has no turn in a session with turns. */
 static int find_own_time(struct terms terms)
 {
-    return terms.is_waiting ? terms.hours.start
-           : terms.turn < 0 && terms.has_turns
-               ? -1
-               : terms.hours.start + (terms.turn > 0 ? terms.turn : 0);
+    if (terms.is_waiting) {
+        return terms.hours.start;
+    }
+    if (terms.turn < 0 && terms.has_turns) {
+        return -1;
+    }
+    return terms.hours.start + (terms.turn > 0 ? terms.turn : 0);
 }
 
 /* The session's end does not concern a party that goes by a turn. */
@@ -240,9 +248,13 @@ static const char *find_fault(const struct history *h, const struct holder *hold
     struct terms is = holder->is;
     int programme = holder->date.programme, now = history_now(h);
     if (model_sort(programme) != ROOM) {
-        return is.is_off != (!session->exists || session->is_off)       ? "it has the wrong state"
-               : !is.is_off && !is_same_hours(is.hours, session->hours) ? "it has the wrong hours"
-                                                                        : NULL;
+        if (is.is_off != (!session->exists || session->is_off)) {
+            return "it has the wrong state";
+        }
+        if (!is.is_off && !is_same_hours(is.hours, session->hours)) {
+            return "it has the wrong hours";
+        }
+        return NULL;
     }
     if (!is.is_off && !model_has_hours(&h->model, programme, is.hours, now)) {
         return "the room is not open then";

@@ -93,9 +93,14 @@ json_t *content_clock(int time)
 static int get_value(int programme, enum key key, int i)
 {
     enum sort sort = model_sort(programme);
-    return key == KEY_STARTS ? starts[sort][i] * HALF_HOUR
-           : key == KEY_ENDS ? ends[sort][i] * HALF_HOUR
-                             : keys[key].values[i];
+    switch (key) {
+    case KEY_STARTS:
+        return starts[sort][i] * HALF_HOUR;
+    case KEY_ENDS:
+        return ends[sort][i] * HALF_HOUR;
+    default:
+        return keys[key].values[i];
+    }
 }
 
 static bool has_key(int programme, enum key key)
@@ -133,17 +138,25 @@ int content_pick(struct history *h, int programme, enum key key)
     return get_value(programme, key, history_pick(h, 0, 2));
 }
 
-static json_t *make_list(enum form form, int mask)
+static json_t *make_list_item(enum form form, int day)
 {
     static const char *const weekdays[] = {"mon", "tue", "wed", "thu", "fri", "sat", "sun"};
+    if (form == WEEKDAYS) {
+        return json_string(weekdays[day % 7]);
+    }
+    if (form == DATES) {
+        return content_day(day);
+    }
+    return json_pack("{so so so}", "name", json_sprintf("节%d", day), "from", content_day(day),
+                     "until", content_day(day));
+}
+
+static json_t *make_list(enum form form, int mask)
+{
     json_t *list = json_array();
     for (int i = 0; i < DAYS; i++) {
         if ((mask >> i & 1) != 0) {
-            json_array_append_new(
-                list, form == WEEKDAYS ? json_string(weekdays[i % 7])
-                      : form == DATES  ? content_day(i)
-                                       : json_pack("{so so so}", "name", json_sprintf("节%d", i),
-                                                   "from", content_day(i), "until", content_day(i)));
+            json_array_append_new(list, make_list_item(form, i));
         }
     }
     return list;

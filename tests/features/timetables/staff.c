@@ -18,9 +18,10 @@ static struct editor *find_editor(struct history *h, int programme)
 
 static enum content_kind find_kind(int programme)
 {
-    return programme == CALENDAR           ? CONTENT_CALENDAR
-           : model_sort(programme) == ROOM ? CONTENT_ROOM
-                                           : CONTENT_SERIES;
+    if (programme == CALENDAR) {
+        return CONTENT_CALENDAR;
+    }
+    return model_sort(programme) == ROOM ? CONTENT_ROOM : CONTENT_SERIES;
 }
 
 /* Adds up the review's sentences about people who have to be told. */

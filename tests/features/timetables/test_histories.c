@@ -84,8 +84,12 @@ int main(int argc, char **argv)
     static struct history history;
     struct tally tally = {0};
     uint64_t first = argc > 1 ? strtoull(argv[1], NULL, 10) : 1;
-    uint64_t usual = (uint64_t)sampling_choose(2, ENOUGH_HISTORIES);
-    uint64_t count = argc > 2 ? strtoull(argv[2], NULL, 10) : argc > 1 ? 1 : usual;
+    uint64_t count = (uint64_t)sampling_choose(2, ENOUGH_HISTORIES);
+    if (argc > 2) {
+        count = strtoull(argv[2], NULL, 10);
+    } else if (argc > 1) {
+        count = 1;
+    }
     int failed = 0;
     for (uint64_t i = 0; i < count; i++) {
         failed += !run_history(&history, first + i, &tally);

@@ -31,9 +31,12 @@ static enum reason send_booking(struct history *h, struct holder *holder, enum s
                                 int slots, const char *lead)
 {
     const char *session = content_session(h, holder->date);
-    const char *more = slots > 1      ? arena_printf(&h->arena, ",\"slots\":%d", slots)
-                       : lead != NULL ? arena_printf(&h->arena, ",\"lead\":\"%s\"", lead)
-                                      : "";
+    const char *more = "";
+    if (slots > 1) {
+        more = arena_printf(&h->arena, ",\"slots\":%d", slots);
+    } else if (lead != NULL) {
+        more = arena_printf(&h->arena, ",\"lead\":\"%s\"", lead);
+    }
     if (way == SEEN_BY_KIOSK) {
         return link_book_with(&h->world.kiosks[holder->date.programme / SORTS], session,
                               holder->seats, "hub", h->holders_len + 1, more, holder->ticket)

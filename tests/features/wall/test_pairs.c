@@ -120,11 +120,15 @@ static bool is_listed(const struct model *m)
 static void expect(struct model *m, const struct move *move)
 {
     enum fate *fate = &m->fates[move->party], was = *fate;
-    *fate = strchr("dDep", move->letter) != NULL   ? DONE
-            : move->kind == OP_REFUSE              ? REFUSED
-            : move->kind == OP_WITHDRAW            ? WITHDRAWN
-            : strchr("oOrc", move->letter) != NULL ? OPEN
-                                                   : was;
+    if (strchr("dDep", move->letter) != NULL) {
+        *fate = DONE;
+    } else if (move->kind == OP_REFUSE) {
+        *fate = REFUSED;
+    } else if (move->kind == OP_WITHDRAW) {
+        *fate = WITHDRAWN;
+    } else if (strchr("oOrc", move->letter) != NULL) {
+        *fate = OPEN;
+    }
     if (is_wall(m)) {
         expect_on_wall(m, move->letter);
     } else if (move->party == OWN) {
@@ -146,6 +150,23 @@ static const char *name_offer(struct street *s)
     return TEXT("Gift%dx", (int)s->tickets);
 }
 
+static const char *write_members(struct street *s, const struct model *m, const struct move *move)
+{
+    const char *ticket = m->tickets[move->party];
+    const char *sort = str_equal(m->subject, "barber") ? "skill" : "resource";
+    if (is_wall(m)) {
+        return TEXT("'posting':'%s'%s", m->id, move->members);
+    }
+    if (move->kind == OP_OFFER_END) {
+        return TEXT("'op':'%s'", m->id);
+    }
+    if (move->kind == OP_NEED_ORDER) {
+        return TEXT("'ticket':'%s','offer':'%s'", ticket, m->id);
+    }
+    return TEXT("'ticket':'%s','station':'demo','sort':'%s','what':'%s','kinds':'aid'%s", ticket,
+                sort, name_offer(s), move->members);
+}
+
 static bool submit(struct street *s, struct model *m, const struct move *move)
 {
     const char *ticket = m->tickets[move->party];
@@ -158,15 +179,7 @@ static bool submit(struct street *s, struct model *m, const struct move *move)
         m->tickets[FIRST] = claim != NULL ? claim : ticket;
         return claim != NULL;
     }
-    const char *sort = str_equal(m->subject, "barber") ? "skill" : "resource";
-    bool is_accepted = street_do(
-        s, move->kind,
-        is_wall(m)                   ? TEXT("'posting':'%s'%s", m->id, move->members)
-        : move->kind == OP_OFFER_END ? TEXT("'op':'%s'", m->id)
-        : move->kind == OP_NEED_ORDER
-            ? TEXT("'ticket':'%s','offer':'%s'", ticket, m->id)
-            : TEXT("'ticket':'%s','station':'demo','sort':'%s','what':'%s','kinds':'aid'%s", ticket,
-                   sort, name_offer(s), move->members));
+    bool is_accepted = street_do(s, move->kind, write_members(s, m, move));
     if (move->kind == OP_POSTING_BACK) {
         CHECK_INT(is_accepted, !m->is_down && !m->is_fulfilled);
     } else if (move->kind == OP_NEED_ORDER) {

@@ -9,6 +9,17 @@
 
 enum { ARGUMENTS = 6, COUNT_MAX = 1000 };
 
+static enum notification_priority parse_priority(const char *word)
+{
+    if (str_equal(word, "alarm")) {
+        return NOTIFICATION_ALARM;
+    }
+    if (str_equal(word, "urgent")) {
+        return NOTIFICATION_URGENT;
+    }
+    return NOTIFICATION_ROUTINE;
+}
+
 int main(int argc, char **argv)
 {
     static const struct program program = {.name = "queue_messages"};
@@ -25,9 +36,7 @@ int main(int argc, char **argv)
         .topic = "trial",
         .ref = argv[5],
         .type = "trial.made",
-        .priority = str_equal(argv[2], "alarm")    ? NOTIFICATION_ALARM
-                    : str_equal(argv[2], "urgent") ? NOTIFICATION_URGENT
-                                                   : NOTIFICATION_ROUTINE,
+        .priority = parse_priority(argv[2]),
         .text = key,
         .data_json = "{}",
     };

@@ -252,7 +252,13 @@ static void settle(struct stage *stage, struct browser *browser, const char *pho
         add_part(&form, fields[i], fields[i + 1], strlen(fields[i + 1]));
     }
     for (const char *at = photos; *at != '\0'; at++) {
-        add_part(&form, "photo", jpeg.data, *at == 'p' ? jpeg.len : *at == 'x' ? 40 : 0);
+        size_t len = 0;
+        if (*at == 'p') {
+            len = jpeg.len;
+        } else if (*at == 'x') {
+            len = 40;
+        }
+        add_part(&form, "photo", jpeg.data, len);
     }
     buf_puts(&form, "--edge--\r\n");
     snprintf(path, sizeof path, "/photos/matter/%s", stage->home.ticket);

@@ -167,7 +167,8 @@ static void put_phrases(const struct transcript *transcript, const struct passag
         bool is_known = model != NULL && (passage_has(model, at->text, SIZE_MAX) ||
                                           is_repeated_on_ticket(transcript, passage, at->text));
         if (!is_known || !is_skipping) {
-            buf_puts(out, at == passage->phrases ? ": " : is_known || is_skipping ? " " : " | ");
+            const char *separator = is_known || is_skipping ? " " : " | ";
+            buf_puts(out, at == passage->phrases ? ": " : separator);
         }
         if (is_known) {
             buf_puts(out, is_skipping ? "" : "…");

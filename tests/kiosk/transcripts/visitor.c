@@ -31,6 +31,18 @@ static bool is_furniture(const struct draw_node *node)
            node->trait == TRAIT_ASIDE || (node->name[0] == '\0' && node->value[0] == '\0');
 }
 
+static bool fits_pattern(const char *at, char sign)
+{
+    switch (sign) {
+    case 'X':
+        return strspn(at, "0123456789ABCDEFGHJKMNPQRSTVWXYZ") > 0;
+    case '9':
+        return strspn(at, "0123456789") > 0;
+    default:
+        return *at == sign;
+    }
+}
+
 /* Writes 9 for each character of a ticket's number, its short number and a phone number, which
  * differ in every errand. */
 static void level_numbers(char *text)
@@ -41,10 +53,7 @@ static void level_numbers(char *text)
         const char *pattern = patterns[i];
         for (char *at = text; *at != '\0'; at++) {
             size_t n = 0;
-            while (pattern[n] != '\0' &&
-                   (pattern[n] == 'X'   ? strspn(at + n, "0123456789ABCDEFGHJKMNPQRSTVWXYZ") > 0
-                    : pattern[n] == '9' ? strspn(at + n, "0123456789") > 0
-                                        : at[n] == pattern[n])) {
+            while (pattern[n] != '\0' && fits_pattern(at + n, pattern[n])) {
                 n++;
             }
             if (pattern[n] == '\0') {
@@ -60,11 +69,14 @@ static void word_node(const struct draw_node *node, struct buf *out)
     bool is_button = node->role == ROLE_BUTTON;
     bool has_value =
         node->value[0] != '\0' && !str_equal(node->value, "on") && !str_equal(node->value, "off");
+    const char *opening = "";
+    if (is_choice) {
+        opening = "○";
+    } else if (is_button) {
+        opening = "[";
+    }
     buf_clear(out);
-    buf_printf(out, "%s%s%s%s%s%s",
-               is_choice   ? "○"
-               : is_button ? "["
-                           : "",
+    buf_printf(out, "%s%s%s%s%s%s", opening,
                node->enabled == NODE_DISABLED && (is_choice || is_button) ? "-" : "", node->name,
                has_value && node->name[0] ? ": " : "", has_value ? node->value : "",
                is_button ? "]" : "");

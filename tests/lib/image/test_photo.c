@@ -17,7 +17,11 @@ static struct buf make_jpeg(int width, int height, bool is_noise)
     uint32_t random = 1;
     for (int i = 0; i < width * height; i++) {
         random = (uint32_t)(random * UINT64_C(1664525) + 1013904223);
-        picture.dots[i] = is_noise ? random >> 8 : i % width < width / 2 ? 0 : 0xFFFFFF;
+        if (is_noise) {
+            picture.dots[i] = random >> 8;
+        } else {
+            picture.dots[i] = i % width < width / 2 ? 0 : 0xFFFFFF;
+        }
     }
     picture_encode_jpeg(&picture, 90, &jpeg);
     picture_fini(&picture);

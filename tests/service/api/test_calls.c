@@ -42,9 +42,10 @@ static int try_endpoint(struct scene *s, const struct api_endpoint *endpoint, co
     } else if (str_starts(endpoint->parameters, "station")) {
         path = arena_printf(&s->arena, "%s?station=demo", path);
     }
-    return str_equal(endpoint->method, "GET")
-               ? scene_get(s, "%s", path)
-               : scene_post(s, path, hole != NULL ? "{'move':'take'}" : A_LAMP);
+    if (str_equal(endpoint->method, "GET")) {
+        return scene_get(s, "%s", path);
+    }
+    return scene_post(s, path, hole != NULL ? "{'move':'take'}" : A_LAMP);
 }
 
 static void test_each_right_opens_only_its_endpoints(struct scene *s)

@@ -146,17 +146,32 @@ static void check_texts(const char *name, const json_t *value, const struct ques
     }
 }
 
+static const struct text *find_fact(const struct facts *facts, const char *id)
+{
+    if (key_list_has("days hours", id)) {
+        return &facts->when;
+    }
+    if (str_equal(id, "where")) {
+        return &facts->where;
+    }
+    if (str_equal(id, "cost")) {
+        return &facts->cost;
+    }
+    if (str_equal(id, "who")) {
+        return &facts->who;
+    }
+    if (str_equal(id, "whom")) {
+        return &facts->whom;
+    }
+    return NULL;
+}
+
 static void check_shown(const struct questions *questions, int round, const struct facts *facts)
 {
     for (size_t i = 0; i < questions->n; i++) {
         const char *id = get_id(&questions->all[i]);
         const struct answer answer = find_answer(&questions->all[i], round);
-        const struct text *shown = key_list_has("days hours", id) ? &facts->when
-                                   : str_equal(id, "where")       ? &facts->where
-                                   : str_equal(id, "cost")        ? &facts->cost
-                                   : str_equal(id, "who")         ? &facts->who
-                                   : str_equal(id, "whom")        ? &facts->whom
-                                                                  : NULL;
+        const struct text *shown = find_fact(facts, id);
         bool has_dates = shown == &facts->when && str_equal(get_id(&questions->all[0]), "dates");
         if (shown != NULL && !has_dates &&
             (strstr(text_in(*shown, LANG_ZH), answer.zh) == NULL ||

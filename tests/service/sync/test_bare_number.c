@@ -126,12 +126,14 @@ static const char *move(struct stage *s, enum op_kind kind, const char *ticket, 
                         const char *value)
 {
     struct test_kiosk *kiosk = &s->world.kiosks[1];
+    const char *more = "";
+    if (kind == OP_RATE) {
+        more = ",\"rating\":1";
+    } else if (kind == OP_REOPEN) {
+        more = ",\"note\":\"again\"";
+    }
     world_do(kiosk->store, &kiosk->env, kind, ticket,
-             arena_printf(&s->arena, ",\"%s\":\"%s\"%s", name, value,
-                          kind == OP_RATE     ? ",\"rating\":1"
-                          : kind == OP_REOPEN ? ",\"note\":\"again\""
-                                              : ""),
-             PROOF_NONE);
+             arena_printf(&s->arena, ",\"%s\":\"%s\"%s", name, value, more), PROOF_NONE);
     world_settle(&s->world);
     return world_state(s->world.hub.store, ticket);
 }

@@ -306,22 +306,35 @@ static void check_accepted(struct walk *walk, int slip, int64_t last_op)
     }
 }
 
+static bool press_on_surface(struct walk *walk, const struct walk_move *move, int slip)
+{
+    if (move->press != NULL) {
+        return move->press(walk, move, slip);
+    }
+    if (move->surface == ON_KIOSK) {
+        return press_as_resident(walk, move, slip);
+    }
+    if (move->surface == ON_STAFF_KIOSK) {
+        return press_as_staff(walk, move, slip);
+    }
+    return press_on_page(walk, move, slip);
+}
+
 bool walk_press(struct walk *walk, const struct walk_move *move, int slip)
 {
     const char *before = walk->history;
     bool has_text = move->fields != NULL && strchr(move->fields, '#') != NULL;
-    const char *kept = move->kept != NULL ? move->kept : has_text ? make_new_text(walk) : NULL;
+    const char *kept = move->kept;
+    if (kept == NULL && has_text) {
+        kept = make_new_text(walk);
+    }
     kept = walk->is_repeating ? NULL : kept;
     int shown = kept != NULL && move->kept != NULL
                     ? count_in(walk_read(walk, move->reader, slip), kept)
                     : 0;
     int64_t last_op = world_int(walk->hub, "SELECT max(n) FROM op");
     walk->history = FORMAT("%s%s%s:%d", before, before[0] != '\0' ? " " : "", move->name, slip);
-    bool is_pressed = move->press != NULL               ? move->press(walk, move, slip)
-                      : move->surface == ON_KIOSK       ? press_as_resident(walk, move, slip)
-                      : move->surface == ON_STAFF_KIOSK ? press_as_staff(walk, move, slip)
-                                                        : press_on_page(walk, move, slip);
-    if (!is_pressed) {
+    if (!press_on_surface(walk, move, slip)) {
         walk->history = before;
         return false;
     }

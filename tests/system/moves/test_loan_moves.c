@@ -25,13 +25,14 @@ static struct {
 
 static const char *vary(struct walk *walk)
 {
-    return walk->changes & RETIRED
-               ? ""
-               : FORMAT(
-                     ",[\"lendable\",\"chairs\",{\"id\":\"chairs\",\"station\":\"demo\",\"group\":\"chair\","
-                     "\"name\":\"轮椅\",\"lent\":\"scanned\",\"days\":%d,\"count\":%d,\"pause_after_days\":7,"
-                     "\"pause_days\":7,\"contact\":{\"phone\":\"required\",\"name\":\"none\"}}]",
-                     walk->changes & LONGER ? 9 : 1, CHAIRS);
+    if (walk->changes & RETIRED) {
+        return "";
+    }
+    return FORMAT(
+        ",[\"lendable\",\"chairs\",{\"id\":\"chairs\",\"station\":\"demo\",\"group\":\"chair\","
+        "\"name\":\"轮椅\",\"lent\":\"scanned\",\"days\":%d,\"count\":%d,\"pause_after_days\":7,"
+        "\"pause_days\":7,\"contact\":{\"phone\":\"required\",\"name\":\"none\"}}]",
+        walk->changes & LONGER ? 9 : 1, CHAIRS);
 }
 
 static struct intent_answer scan(struct walk *walk, enum op_kind kind, const char *how)

@@ -21,12 +21,13 @@ static const char *find_letter(const struct walk *walk)
 
 static const char *vary(struct walk *walk)
 {
-    return walk->changes & REMOVED
-               ? ""
-               : FORMAT(
-                     ",[\"queue\",\"desk\",{\"id\":\"desk\",\"station\":\"demo\",\"name\":\"Desk\","
-                     "\"letter\":\"%s\",\"repeat\":{\"every\":\"day\"},\"starts\":\"08:00\",\"ends\":\"%s\"}]",
-                     find_letter(walk), walk->changes & CLOSED ? "08:30" : "17:00");
+    if (walk->changes & REMOVED) {
+        return "";
+    }
+    return FORMAT(
+        ",[\"queue\",\"desk\",{\"id\":\"desk\",\"station\":\"demo\",\"name\":\"Desk\","
+        "\"letter\":\"%s\",\"repeat\":{\"every\":\"day\"},\"starts\":\"08:00\",\"ends\":\"%s\"}]",
+        find_letter(walk), walk->changes & CLOSED ? "08:30" : "17:00");
 }
 
 static bool take(struct walk *walk, const struct walk_move *move, int slip)

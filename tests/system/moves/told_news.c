@@ -64,9 +64,11 @@ static void read_request(struct news_walk *w, int slip)
     const char *html = walk_read(&told->walk, ON_PHONE, slip);
     const char *due = read_fact(told, html, MSG_RESULT_DUE);
     bool may_withdraw = strstr(html, "value=\"withdraw\"") != NULL;
-    page->state = strstr(html, "value=\"confirm\"") != NULL ? "done"
-                  : may_withdraw                            ? "open"
-                                                            : "refused";
+    if (strstr(html, "value=\"confirm\"") != NULL) {
+        page->state = "done";
+    } else {
+        page->state = may_withdraw ? "open" : "refused";
+    }
     page->time = read_fact(told, html, MSG_TICKET_AGREED);
     page->due = FORMAT("%.*s", (int)strcspn(due, " "), due);
 }
@@ -83,9 +85,13 @@ static void read_booking(struct news_walk *w, int slip)
     page->is_gone = booking_is_cancelled(terms->status) && !page->is_off &&
                     terms->status != BOOKING_STATUS_REFUSED;
     if (!page->is_off || page->state[0] == '\0') {
-        page->state = terms->status == BOOKING_STATUS_WAITING   ? "waiting"
-                      : terms->status == BOOKING_STATUS_REFUSED ? "refused"
-                                                                : "place";
+        if (terms->status == BOOKING_STATUS_WAITING) {
+            page->state = "waiting";
+        } else if (terms->status == BOOKING_STATUS_REFUSED) {
+            page->state = "refused";
+        } else {
+            page->state = "place";
+        }
         page->time = has_time ? text_clock(&told->walk.phone.arena, terms->comes_at)
                               : FORMAT("from %lld", (long long)told->starts_at);
         page->place = w->place;
@@ -266,7 +272,11 @@ static void check(struct news_walk *w)
         if (!w->has_requests && told->holders[slip].is_unsent) {
             continue;
         }
-        one->since = !has_news(w, one) ? 0 : one->since != 0 ? one->since : NOW;
+        if (!has_news(w, one)) {
+            one->since = 0;
+        } else if (one->since == 0) {
+            one->since = NOW;
+        }
         day_number due = working_time_add_days(catalogue, catalogue_find_station(catalogue, "demo"),
                                                day_of_instant(one->since), 1);
         bool is_due =

@@ -144,9 +144,11 @@ static const char *check_gift(struct told *told, const struct claim *was, const 
     if (has_come && wish.due_at > NOW + 14 * (instant)DAY_S) {
         return "her officer has weeks to pass it on";
     }
-    return waits == (strstr(row, GIFT_MARK) != NULL) ? NULL
-           : waits                                   ? "her officer's 今天 does not say it"
-                                                     : "her officer is told of a gift that is gone";
+    if (waits == (strstr(row, GIFT_MARK) != NULL)) {
+        return NULL;
+    }
+    return waits ? "her officer's 今天 does not say it"
+                 : "her officer is told of a gift that is gone";
 }
 
 static const char *check_lapse(struct told *told, const struct claim *was, const struct claim *is)
@@ -163,10 +165,13 @@ static const char *check_lapse(struct told *told, const struct claim *was, const
                        presence_holds_between(catalogue, station, PRESENCE_WORKING, from, today);
         return is_over ? "it holds the wish for ever" : NULL;
     }
-    return was->agreed_at != 0 ? "it has lapsed although the helper may have come as agreed"
-           : from >= NOW || !presence_holds_between(catalogue, station, PRESENCE_WORKING, from, NOW)
-               ? "it has lapsed before staff had a day to note the gift"
-               : NULL;
+    if (was->agreed_at != 0) {
+        return "it has lapsed although the helper may have come as agreed";
+    }
+    if (from >= NOW || !presence_holds_between(catalogue, station, PRESENCE_WORKING, from, NOW)) {
+        return "it has lapsed before staff had a day to note the gift";
+    }
+    return NULL;
 }
 
 static const char *check_words(struct told *told)
@@ -241,7 +246,11 @@ static const char *check_row(struct told *told, const char *list, int slip, stru
     bool has_words = known->replies < truth.replies || (truth.is_closed && !known->is_closed);
     bool has_other_visit = known->visit_at != truth.visit_at;
     known->is_closed &= truth.is_closed;
-    known->since = !has_words ? 0 : known->since != 0 ? known->since : NOW;
+    if (!has_words) {
+        known->since = 0;
+    } else if (known->since == 0) {
+        known->since = NOW;
+    }
     day_number day = working_time_add_days(catalogue, catalogue_find_station(catalogue, "demo"),
                                            day_of_instant(known->since), 1);
     bool is_due = (has_other_visit && known->visit_at > NOW) ||

@@ -48,21 +48,38 @@ static struct verdict operate(struct story *story, enum op_kind kind, const char
     return verdict;
 }
 
+static enum member_role find_role(char letter)
+{
+    if (strchr("gG", letter)) {
+        return MEMBER_GREETER;
+    }
+    if (strchr("opO", letter)) {
+        return MEMBER_OFFICER;
+    }
+    if (strchr("wW", letter)) {
+        return MEMBER_WARDEN;
+    }
+    return letter == 'd' ? MEMBER_VIEWER : MEMBER_HEAD;
+}
+
+static const char *find_station(char letter)
+{
+    if (strchr("GOH", letter)) {
+        return "riverside";
+    }
+    if (letter == 'F') {
+        return "far";
+    }
+    return strchr("ad", letter) ? "" : "demo";
+}
+
 static void hire(struct story *story, char letter, const struct contact_cost *cost)
 {
     struct story_actor *actor = story_actor(story, letter);
     struct buf body = {0};
     actor->member = (struct member){.id = {letter}, .name = "\"<z:s>", .is_active = true};
-    actor->member.role = strchr("gG", letter)    ? MEMBER_GREETER
-                         : strchr("opO", letter) ? MEMBER_OFFICER
-                         : strchr("wW", letter)  ? MEMBER_WARDEN
-                         : letter == 'd'         ? MEMBER_VIEWER
-                                                 : MEMBER_HEAD;
-    str_copy(actor->member.station, sizeof actor->member.station,
-             strchr("GOH", letter)  ? "riverside"
-             : letter == 'F'        ? "far"
-             : strchr("ad", letter) ? ""
-                                    : "demo");
+    actor->member.role = find_role(letter);
+    str_copy(actor->member.station, sizeof actor->member.station, find_station(letter));
     str_copy(actor->member.grids, sizeof actor->member.grids, letter == 'p' ? "g2" : "g1");
     badge_make(&story->env, actor->badge);
     require(member_lock(&story->env, actor->badge, STORY_PIN, cost, &actor->member), "a badge");
@@ -220,10 +237,13 @@ struct verdict story_submit(struct story *story, const struct story_row *row, ch
         member_sign(&story_actor(story, actor)->keys, &op.id, op.kiosk, op.kind, &body);
     }
     op.body = body.data;
-    require(way == STORY_ON_WEB ? desk_submit(store, &story->env, row->kind, &op.id, op.body,
-                                              box != NULL ? &envelope : NULL, &verdict)
-                                : apply_from_kiosk(story, &op, box ? &envelope : NULL, &verdict),
-            body.data);
+    if (way == STORY_ON_WEB) {
+        require(desk_submit(store, &story->env, row->kind, &op.id, op.body,
+                            box != NULL ? &envelope : NULL, &verdict),
+                body.data);
+    } else {
+        require(apply_from_kiosk(story, &op, box != NULL ? &envelope : NULL, &verdict), body.data);
+    }
     story->last_op = op.id;
     buf_fini(&body);
     free(box);
@@ -244,9 +264,10 @@ static struct verdict submit_as_hub(struct story *story, const struct story_row 
 struct verdict story_submit_as_first(struct story *story, const struct story_row *row)
 {
     char actor = row->who[0];
-    return actor == '-'
-               ? submit_as_hub(story, row)
-               : story_submit(story, row, actor, actor == 'w' ? STORY_ON_WEB : STORY_AT_KIOSK);
+    if (actor == '-') {
+        return submit_as_hub(story, row);
+    }
+    return story_submit(story, row, actor, actor == 'w' ? STORY_ON_WEB : STORY_AT_KIOSK);
 }
 
 /* ---- the file ---- */

@@ -183,7 +183,10 @@ int64_t messages_next_ms(struct world *world)
         return world->now_ms;
     }
     instant due = notification_next_due(world->hub.store), now = hub_wall(world);
-    int64_t next_ms = due == 0 ? -1 : world->now_ms + (due > now ? (due - now) * 1000 : 0);
+    int64_t next_ms = -1;
+    if (due != 0) {
+        next_ms = world->now_ms + (due > now ? (due - now) * 1000 : 0);
+    }
     for (size_t i = messages->first_open; i < messages->len; i++) {
         const struct request *request = &messages->requests[i];
         if (request->is_open && (next_ms < 0 || request->answer_ms < next_ms)) {

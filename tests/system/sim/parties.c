@@ -124,9 +124,11 @@ static void use_link(struct world *world, struct rng *rng, const struct link *li
         kind = rng_chance(rng, 600) ? OP_JOB_FINISH : OP_JOB_LOOK;
     }
     struct job_body body = {.ticket = link->ticket, .job = link->job};
-    body.note = kind == OP_JOB_DECLINE  ? personal_name_mark
-                : kind == OP_JOB_FINISH ? "mended"
-                                        : NULL;
+    if (kind == OP_JOB_DECLINE) {
+        body.note = personal_name_mark;
+    } else if (kind == OP_JOB_FINISH) {
+        body.note = "mended";
+    }
     if (kind == OP_JOB_TIME || (kind == OP_JOB_ACCEPT && rng_chance(rng, 500))) {
         body.until = read_clock(world) + rng_range(rng, 1, 60) * MINUTE_S;
     }

@@ -96,8 +96,11 @@ static void edit_days(struct editing *editing)
     bool is_daily = rng_chance(rng, 400);
     const char *first = rng_chance(rng, 600) ? "mon" : "thu";
     set_key(editing, "repeat.every", json_string(is_daily ? "day" : "week"));
-    set_key(editing, "repeat.weekdays",
-            is_daily ? NULL : json_pack("[ss]", first, rng_chance(rng, 500) ? "tue" : "wed"));
+    json_t *weekdays = NULL;
+    if (!is_daily) {
+        weekdays = json_pack("[ss]", first, rng_chance(rng, 500) ? "tue" : "wed");
+    }
+    set_key(editing, "repeat.weekdays", weekdays);
 }
 
 static void edit_place(struct editing *editing)
@@ -144,7 +147,7 @@ static void send(struct world *world, enum op_kind kind, json_t *body)
 
 static void edit(struct world *world, struct editing *editing, instant now, struct arena *arena)
 {
-    static void (*const kinds[])(struct editing * editing) = {
+    static void (*const kinds[])(struct editing *editing) = {
         edit_hours, edit_hours, edit_size, edit_size, edit_days, edit_place, edit_use, edit_use};
     struct content_row *rows = NULL;
     size_t n = store_content(world->hub.ctl, "demo", arena, &rows);

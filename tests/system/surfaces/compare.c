@@ -174,6 +174,18 @@ static const char *resolve(struct scene *s, const char *link)
     return is_page && !HAS(path, "/picture/") ? path : NULL;
 }
 
+static const char *find_item_path(struct scene *s, const struct search_item *item)
+{
+    switch (item->kind) {
+    case CONTENT_NOTICE:
+        return "/S/demo/notices";
+    case CONTENT_SERIES:
+        return TEXT("/S/demo/activities/%s", item->id);
+    default:
+        return TEXT("/S/demo/services/%s/%s", content_kind_word(item->kind), item->id);
+    }
+}
+
 /* All sessions of an event count as one page. */
 static const char *read_phone(struct scene *s)
 {
@@ -183,11 +195,7 @@ static const char *read_phone(struct scene *s)
     const struct search_item *items =
         search_items(&s->arena, store_catalogue(s->world.hub.store), "demo", LANG_ZH, &n);
     for (size_t i = 0; i < n; i++) { /* Only the search leads to some of these. */
-        paths[i] =
-            items[i].kind == CONTENT_NOTICE ? "/S/demo/notices"
-            : items[i].kind == CONTENT_SERIES
-                ? TEXT("/S/demo/activities/%s", items[i].id)
-                : TEXT("/S/demo/services/%s/%s", content_kind_word(items[i].kind), items[i].id);
+        paths[i] = find_item_path(s, &items[i]);
     }
     paths[n++] = "/S/demo";
     for (size_t i = 0; i < n; i++) {

@@ -232,11 +232,14 @@ static const char *send_cry(struct scene *s, enum way way, const char *text, boo
         const char *ticket = find_last_ticket(s);
         CHECK(world_move_request(&s->world, OP_TAKE, ticket, ""));
         CHECK(way != PHONE_REOPEN || world_move_request(&s->world, OP_DONE, ticket, "ok"));
-        read = way == ADDED || way == SPOKEN ? add_at_kiosk(s, qr, text, way == SPOKEN)
-               : way == PHONE_ADDED
-                   ? send_by_phone(s, strstr(qr, "/T/"), "value=\"add_words\"", text, "words")
-                   : send_by_phone(s, strstr(qr, "/T/"), "value=\"reopen\"", text,
-                                   "move=reopen&why=1&words");
+        if (way == ADDED || way == SPOKEN) {
+            read = add_at_kiosk(s, qr, text, way == SPOKEN);
+        } else if (way == PHONE_ADDED) {
+            read = send_by_phone(s, strstr(qr, "/T/"), "value=\"add_words\"", text, "words");
+        } else {
+            read = send_by_phone(s, strstr(qr, "/T/"), "value=\"reopen\"", text,
+                                 "move=reopen&why=1&words");
+        }
     }
     run_hub(s);
     return read;

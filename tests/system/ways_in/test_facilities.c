@@ -109,9 +109,11 @@ static bool make(struct facility *model, enum move move)
 static bool compare(const struct facility *model)
 {
     open_page(false);
-    const char *wrong = HAS(read_screen(), "#say.mended") == (model->fault >= 0) ? NULL
-                        : model->fault < 0 ? "it works, but is shown as broken"
-                                           : "it is broken, but is shown as working";
+    const char *wrong = NULL;
+    if (HAS(read_screen(), "#say.mended") != (model->fault >= 0)) {
+        wrong = model->fault < 0 ? "it works, but is shown as broken"
+                                 : "it is broken, but is shown as working";
+    }
     for (int i = 0; i < model->n; i++) {
         struct query *row =
             db_query(store_db(world.store),
@@ -132,6 +134,21 @@ static bool compare(const struct facility *model)
     return wrong == NULL;
 }
 
+static bool is_allowed(enum move move, bool is_broken, bool has_open_report)
+{
+    switch (move) {
+    case BREAKS:
+    case MISTAKEN:
+        return !is_broken;
+    case VISITOR_MENDS:
+        return is_broken;
+    case STAFF_MEND:
+        return is_broken || has_open_report;
+    default:
+        return has_open_report;
+    }
+}
+
 /* Without screens, it tells whether the model allows the whole history. */
 static bool is_possible(const enum move *moves, int length)
 {
@@ -145,10 +162,7 @@ static bool is_possible(const enum move *moves, int length)
             is_open[k] &= moves[i] != STAFF_MEND;
         }
         int closed = moves[i] == OLDEST_DONE ? first : last;
-        if (moves[i] <= MISTAKEN        ? fault >= 0
-            : moves[i] == VISITOR_MENDS ? fault < 0
-            : moves[i] == STAFF_MEND    ? fault < 0 && first < 0
-                                        : closed < 0) {
+        if (!is_allowed(moves[i], fault >= 0, first >= 0)) {
             return false;
         }
         if (moves[i] >= OLDEST_DONE) {
@@ -156,7 +170,11 @@ static bool is_possible(const enum move *moves, int length)
         }
         is_open[i] = moves[i] == BREAKS;
         bool stays = moves[i] == NEWEST_REFUSED || (moves[i] == OLDEST_DONE && closed != fault);
-        fault = moves[i] == BREAKS ? i : stays ? fault : -1;
+        if (moves[i] == BREAKS) {
+            fault = i;
+        } else if (!stays) {
+            fault = -1;
+        }
     }
     return true;
 }

@@ -97,6 +97,17 @@ static const char *name_own_session(const struct move_trial *trial, int day)
     return TEXT("%s%s", name_session(programme, day), str_equal(programme, "room") ? ".1500" : "");
 }
 
+static int find_hour(enum stage stage)
+{
+    if (stage == OVER) {
+        return 20;
+    }
+    if (stage == LATE) {
+        return 15;
+    }
+    return stage >= DUE ? 16 : 10;
+}
+
 /* Each booking has three days of its own. */
 static void reach(struct move_trial *trial)
 {
@@ -124,12 +135,7 @@ static void reach(struct move_trial *trial)
         holder_set_time(day, 14, 55);
         press_at_desk(&rival, "value=\"check_in\"");
     }
-    holder_set_time(stage >= DUE ? day : day - 1,
-                    stage == OVER   ? 20
-                    : stage == LATE ? 15
-                    : stage >= DUE  ? 16
-                                    : 10,
-                    45);
+    holder_set_time(stage >= DUE ? day : day - 1, find_hour(stage), 45);
     if (stage == CHECKED_IN) {
         press_at_desk(&trial->slip, "value=\"check_in\"");
     }
@@ -286,10 +292,13 @@ static bool has_happened(const struct move_trial *trial, enum holder_move move)
     if (count_moves(trial) == trial->moves) {
         return false;
     }
-    return move == HOLDER_RENAME ? strcasecmp(holder_read_detail(&trial->slip, "name"), "ZHAO") == 0
-           : move == HOLDER_RENAME_CHILDREN
-               ? strncasecmp(holder_read_detail(&trial->slip, "children"), "MIMI", 4) == 0
-               : holder_read_int(&trial->slip, signs[move]) == 1;
+    if (move == HOLDER_RENAME) {
+        return strcasecmp(holder_read_detail(&trial->slip, "name"), "ZHAO") == 0;
+    }
+    if (move == HOLDER_RENAME_CHILDREN) {
+        return strncasecmp(holder_read_detail(&trial->slip, "children"), "MIMI", 4) == 0;
+    }
+    return holder_read_int(&trial->slip, signs[move]) == 1;
 }
 
 static bool is_expected(const struct state *state, enum holder_move move, enum way_in way,

@@ -219,10 +219,11 @@ static bool send_form(const struct ticket_trial *trial, unsigned given)
     if (trial->way == API) {
         call_api(trial, given);
     } else if (trial->way == DESK) {
-        (void)web_get(
-            kind->sort == LOAN
-                ? TEXT("/shelf?code=%s", name_item(trial))
-                : TEXT("/new/%s/%s", kind->sort == REQUEST ? "request" : "book", kind->id));
+        if (kind->sort == LOAN) {
+            (void)web_get(TEXT("/shelf?code=%s", name_item(trial)));
+        } else {
+            (void)web_get(TEXT("/new/%s/%s", kind->sort == REQUEST ? "request" : "book", kind->id));
+        }
         (void)web_send("name=\"phone\"", write_answers(trial, given));
     } else {
         phone.client++;

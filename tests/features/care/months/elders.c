@@ -78,8 +78,11 @@ void elders_add(struct run *run, int grid)
     static const enum watch watches[] = {NO_WATCH, NO_WATCH,   CURTAIN,
                                          CURTAIN,  DAILY_CALL, LIFE_SENSOR};
     /* The last two raise many alerts, which are slow to play, so only some seeds have them. */
-    elder->watch =
-        run->watched == station ? watches[pick(run, run->seed % 3 == 0 ? 6 : 3)] : NO_WATCH;
+    if (run->watched == station) {
+        elder->watch = watches[pick(run, run->seed % 3 == 0 ? 6 : 3)];
+    } else {
+        elder->watch = NO_WATCH;
+    }
     if (elder->watch == CURTAIN || elder->watch == DAILY_CALL) {
         run_act(run, by, OP_CARE_BEGIN, elder,
                 elder->watch == CURTAIN ? "'care':'blue','consent':'self'" : "'care':'ring'");
@@ -99,9 +102,12 @@ void elders_add(struct run *run, int grid)
 
 static const char *say_entry(struct run *run, struct fact fact)
 {
-    const char *way = fact.kind >= OPEN && fact.kind <= UNSEEN         ? "curtain"
-                      : fact.kind == UNANSWERED || fact.kind == PHONED ? "call"
-                                                                       : "visit";
+    const char *way = "visit";
+    if (fact.kind >= OPEN && fact.kind <= UNSEEN) {
+        way = "curtain";
+    } else if (fact.kind == UNANSWERED || fact.kind == PHONED) {
+        way = "call";
+    }
     return TEXT(run, "'way':'%s','result':'%s','day':%d%s", way, results[fact.kind], (int)fact.day,
                 fact.back_on != 0 ? TEXT(run, ",'back':%d", (int)fact.back_on) : "");
 }
@@ -409,9 +415,13 @@ static void end_care(struct run *run, struct elder *elder)
 {
     int choice = pick(run, 3), by = station_of_grid(elder->grid);
     struct fact moved = {.kind = MOVED, .day = day_of_instant(now_of(run))};
-    elder->is_gone = choice == 0   ? run_act(run, by, OP_CARE_CLOSE, elder, "")
-                     : choice == 1 ? run_act(run, by, OP_RESIDENT_STATE, elder, "'state':'died'")
-                                   : run_act(run, by, OP_CARE_ENTER, elder, say_entry(run, moved));
+    if (choice == 0) {
+        elder->is_gone = run_act(run, by, OP_CARE_CLOSE, elder, "");
+    } else if (choice == 1) {
+        elder->is_gone = run_act(run, by, OP_RESIDENT_STATE, elder, "'state':'died'");
+    } else {
+        elder->is_gone = run_act(run, by, OP_CARE_ENTER, elder, say_entry(run, moved));
+    }
     if (elder->is_gone) {
         run->met[MET_CARE_ENDED]++;
         elders_add(run, elder->grid);

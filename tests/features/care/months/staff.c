@@ -143,7 +143,11 @@ void staff_change(struct run *run)
         return;
     }
     if (choice < 2 || post.role == GREETER) {
-        post.role = post.role != OFFICER ? OFFICER : pick(run, 2) == 0 ? GREETER : MANAGER;
+        if (post.role != OFFICER) {
+            post.role = OFFICER;
+        } else {
+            post.role = pick(run, 2) == 0 ? GREETER : MANAGER;
+        }
         change_post(run, who, post, MET_OTHER_ROLE);
     } else if (choice < 4) {
         post.grids = pick_grids(run, post.station);

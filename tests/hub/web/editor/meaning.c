@@ -21,13 +21,8 @@
 
 /* A member is a bool, an int32_t or an enum. Any other type does not compile. */
 #define MEMBER(name, type, member)                                                                 \
-    {                                                                                              \
-        name, offsetof(struct type, member),                                                       \
-            _Generic(((struct type *)NULL)->member, bool                                           \
-                     : true, int32_t                                                               \
-                     : false, uint32_t                                                             \
-                     : false)                                                                      \
-    }
+    {name, offsetof(struct type, member),                                                          \
+     _Generic(((struct type *)NULL)->member, bool: true, int32_t: false, uint32_t: false)}
 
 /* Rooms use the rows of series. */
 static const struct {
@@ -174,9 +169,12 @@ static const void *find_part(const void *object, struct meaning_key key)
         return &((const struct type *)object)->member;                                             \
     }
     size_t i = read_index(key.path, 0);
-    int colour = str_equal(key.path, "red")      ? ATTENTION_RED
-                 : str_equal(key.path, "yellow") ? ATTENTION_YELLOW
-                                                 : ATTENTION_BLUE;
+    int colour = ATTENTION_BLUE;
+    if (str_equal(key.path, "red")) {
+        colour = ATTENTION_RED;
+    } else if (str_equal(key.path, "yellow")) {
+        colour = ATTENTION_YELLOW;
+    }
     PART(CONTENT_CARE, "care_ability", care_plan, abilities[i])
     PART(CONTENT_CARE, "care_kind", care_plan, kinds[i])
     PART(CONTENT_ESTATE, "building", estate, buildings[i])

@@ -105,6 +105,18 @@ static bool is_new_case(struct survey *survey, struct spot spot)
     return is_new;
 }
 
+static bool is_control_right(struct survey *survey, struct spot spot, const char *shown)
+{
+    switch (spot.rule->type) {
+    case VALUE_FLAG:
+        return is_box_right(survey, spot, shown);
+    case VALUE_WORD:
+        return is_choice_right(survey, spot, shown);
+    default:
+        return is_number_right(survey, spot, shown);
+    }
+}
+
 static void check_spot(struct survey *survey, struct spot spot)
 {
     struct sheet *sheet = &survey->sheet;
@@ -117,9 +129,7 @@ static void check_spot(struct survey *survey, struct spot spot)
     }
     sheet_put_control(sheet, &html, spot.level, spot.rule, false);
     const char *shown = html.out.data;
-    bool is_right = spot.rule->type == VALUE_FLAG   ? is_box_right(survey, spot, shown)
-                    : spot.rule->type == VALUE_WORD ? is_choice_right(survey, spot, shown)
-                                                    : is_number_right(survey, spot, shown);
+    bool is_right = is_control_right(survey, spot, shown);
     if (!is_right) {
         fprintf(stderr, "%s.%s is missing in %s, and means something else than: %s\n",
                 spot.level.shape->word, spot.rule->key, json_word(sheet->seen, "id"), shown);

@@ -18,9 +18,21 @@ static const struct ledger_option needs[] = {
     {.id = "baths", .label = "Baths"},
     {.id = "rides", .label = "Rides", .is_disabled = true}};
 
+static const char *name_row(struct ledger_call *call, size_t number)
+{
+    switch (number) {
+    case 0:
+        return "li";
+    case 1:
+        return "wang";
+    default:
+        return LP(call, "n%zu", number);
+    }
+}
+
 static void add_row(struct ledger_call *call, size_t number)
 {
-    const char *id = number == 0 ? "li" : number == 1 ? "wang" : LP(call, "n%zu", number);
+    const char *id = name_row(call, number);
     ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                            .id = LP(call, "row.%s", id),
                                            .label = LP(call, "Name %zu.", number),

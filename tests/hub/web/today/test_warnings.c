@@ -18,9 +18,10 @@ enum { CONFLICT = 409 };
 static const char *find_warning(struct browser *browser)
 {
     go(browser, "");
-    return strstr(cut(browser->html, "fold dismissed", "</details>"), advice) != NULL ? "dismissed"
-           : strstr(browser->html, advice) != NULL                                    ? "shown"
-                                                                                      : "absent";
+    if (strstr(cut(browser->html, "fold dismissed", "</details>"), advice) != NULL) {
+        return "dismissed";
+    }
+    return strstr(browser->html, advice) != NULL ? "shown" : "absent";
 }
 
 static void press(struct browser *browser)

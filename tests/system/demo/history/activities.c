@@ -24,10 +24,11 @@ static void cancel(struct history *history, struct event *event)
 
 static const char *address(struct history *history, struct identity person)
 {
-    return history->lang == LANG_EN ? arena_printf(&history->arena, "%s %s",
-                                                   person.is_woman ? "Ms" : "Mr", person.surname)
-                                    : arena_printf(&history->arena, "%s%s", person.surname,
-                                                   person.is_woman ? "女士" : "先生");
+    if (history->lang == LANG_EN) {
+        return arena_printf(&history->arena, "%s %s", person.is_woman ? "Ms" : "Mr",
+                            person.surname);
+    }
+    return arena_printf(&history->arena, "%s%s", person.surname, person.is_woman ? "女士" : "先生");
 }
 
 /* event->n is the number of seats, and event->due_at the session's start. */
@@ -191,9 +192,10 @@ static void write_record(struct history *history, struct event *event)
     const struct series *series = event->subject;
     const struct occasion *occasion = event->detail;
     char date[DATE_TEXT_SIZE];
-    int seats = series == NULL                  ? 30
-                : series->bookable.capacity > 0 ? series->bookable.capacity
-                                                : 160;
+    int seats = 30;
+    if (series != NULL) {
+        seats = series->bookable.capacity > 0 ? series->bookable.capacity : 160;
+    }
     int came = seats * (chance_trend(history, 50, 75) + chance_between(history, -10, 15)) / 100;
     const char *words = "";
     if (occasion != NULL && occasion->sayings_len > 0) {

@@ -170,9 +170,17 @@ static const struct text given_names[3][2][2][SYLLABLES] = {
        {"宁", "ning"}}}},
 };
 
+static int find_generation(int age)
+{
+    if (age >= 60) {
+        return 0;
+    }
+    return age >= 28 ? 1 : 2;
+}
+
 struct identity chance_person(struct history *history, int age, bool is_woman, const char *surname)
 {
-    const struct text(*given)[SYLLABLES] = given_names[age >= 60 ? 0 : age >= 28 ? 1 : 2][is_woman];
+    const struct text(*given)[SYLLABLES] = given_names[find_generation(age)][is_woman];
     struct identity person = {
         .surname =
             surname != NULL ? surname : text_in(CHANCE_PICK(history, surnames), history->lang),

@@ -4,13 +4,20 @@
 #include "system/demo/history/history.h"
 #include "system/demo/history/request_cases.h"
 
+static const char *find_usual_party(const struct request_case *what)
+{
+    if (what->offer != NULL) {
+        return NULL;
+    }
+    if (str_equal(what->request, "property") || str_equal(what->request, "fire-risk")) {
+        return "wutong-property";
+    }
+    return str_equal(what->request, "home-repair") ? "zhang-repairs" : NULL;
+}
+
 static const char *find_party(const struct history *history, const struct request_case *what)
 {
-    const char *party = what->offer != NULL                       ? NULL
-                        : str_equal(what->request, "property")    ? "wutong-property"
-                        : str_equal(what->request, "home-repair") ? "zhang-repairs"
-                        : str_equal(what->request, "fire-risk")   ? "wutong-property"
-                                                                  : NULL;
+    const char *party = find_usual_party(what);
     return party != NULL && job_has_partner(history->data.store, party, HISTORY_STATION) ? party
                                                                                          : NULL;
 }

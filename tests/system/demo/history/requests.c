@@ -15,9 +15,12 @@ static const struct request_case *case_of(const struct event *event)
 
 static void rate(struct history *history, struct event *event)
 {
-    int rating = chance_percent(history, chance_trend(history, 12, 2)) ? 3
-                 : chance_percent(history, 25)                         ? 4
-                                                                       : 5;
+    int rating = 5;
+    if (chance_percent(history, chance_trend(history, 12, 2))) {
+        rating = 3;
+    } else if (chance_percent(history, 25)) {
+        rating = 4;
+    }
     ACT_VISITOR(history, OP_CONFIRM, "'ticket':'%s','rating':%d", event->id, rating);
 }
 

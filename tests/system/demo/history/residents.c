@@ -9,9 +9,10 @@ enum { HOUSEHOLDS_A_BUILDING = 4, FLOORS_WITHOUT_LIFT = 6 };
 /* In percent: how many of a grid's households are of older people. */
 static int elder_share(const struct estate *estate)
 {
-    return str_equal(estate->grid, HISTORY_SENIORS_GRID) ? 55
-           : str_equal(estate->grid, "g2")               ? 35
-                                                         : 14;
+    if (str_equal(estate->grid, HISTORY_SENIORS_GRID)) {
+        return 55;
+    }
+    return str_equal(estate->grid, "g2") ? 35 : 14;
 }
 
 static void add_class(struct history *history, struct buf *out, const char *id)

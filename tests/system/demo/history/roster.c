@@ -27,9 +27,10 @@ static void appoint(struct history *history, struct event *event)
     const struct roster *roster = roster_of(history);
     const struct roster_term *post = event->subject;
     bool is_employed = post->per_grid > 0 || post->post_level == POST_OF_COMMUNITY;
-    size_t background = is_employed                   ? 0
-                        : chance_percent(history, 60) ? 1
-                                                      : roster->backgrounds.n - 1;
+    size_t background = 0;
+    if (!is_employed) {
+        background = chance_percent(history, 60) ? 1 : roster->backgrounds.n - 1;
+    }
     struct identity person = chance_adult(history);
     struct act act = {.kind = OP_ROSTER_ADD,
                       .by = &history->staff[MEMBER_HEAD],
