@@ -78,7 +78,7 @@ figures:
   - {id: arrived, name: {zh: 预约后签到, en: Checked in}, unit: {zh: 人次, en: times}, counts: arrived}
   - {id: check-ins, name: {zh: 骑手签到, en: "Riders' check-ins"}, found_by: {zh: 小哥签到, en: "Couriers' check-ins"}, unit: {zh: 人次, en: times}, counts: check-ins}
   - {id: loans, name: {zh: 借用物品, en: Items lent}, unit: {zh: 件, en: items}, counts: loans, found_by: {zh: 借用物品, en: things lent}}
-  - {id: hand-outs, name: {zh: 发放物资, en: Handed out}, unit: {zh: 份, en: items}, counts: hand-outs}
+  - {id: hand-outs, name: {zh: 发放物资, en: Handed out}, unit: {zh: 份, en: shares}, counts: hand-outs}
   - {id: alarms, name: {zh: 求助和吹哨, en: Alarms}, unit: {zh: 次, en: times}, counts: alarms, blue: {from: 1}}
   - {id: alarms-in-time, name: {zh: 按时到场率, en: Arrived on time}, counts: alarms-in-time, share_of: alarms, red: {below: 100}}
   - {id: wishes, name: {zh: 征集微心愿, en: Wishes collected}, unit: {zh: 个, en: items}, counts: posted, of: [wish-wall]}
