@@ -62,7 +62,13 @@ static struct night rehearse_night(const struct chain_question *question, day_nu
 static int rank(const struct rehearsal *shift)
 {
     const struct chain_step *first = rehearsal_find_reached(shift);
-    return first == NULL ? 3 : first->at > shift->at ? 2 : !first->is_on_duty;
+    if (first == NULL) {
+        return 3;
+    }
+    if (first->at > shift->at) {
+        return 2;
+    }
+    return !first->is_on_duty;
 }
 
 /* Returns the first of the worst shifts, or NULL if all are alike. */
@@ -98,11 +104,27 @@ static const char *sum_up_links(const struct chain_question *question, struct al
         chain->broken += state == CHAIN_BROKEN;
         doubtful += state > CHAIN_GOOD && state < CHAIN_BROKEN;
     }
-    return chain->broken > 0
-               ? CHAIN_FILL(question, MSG_CHAIN_SUM_BROKEN, CHAIN_COUNT(question, chain->broken))
-           : doubtful > 0
-               ? CHAIN_FILL(question, MSG_CHAIN_SUM_DOUBTFUL, CHAIN_COUNT(question, doubtful))
-               : CHAIN_SAY(question, MSG_CHAIN_SUM_GOOD);
+    if (chain->broken > 0) {
+        return CHAIN_FILL(question, MSG_CHAIN_SUM_BROKEN, CHAIN_COUNT(question, chain->broken));
+    }
+    if (doubtful > 0) {
+        return CHAIN_FILL(question, MSG_CHAIN_SUM_DOUBTFUL, CHAIN_COUNT(question, doubtful));
+    }
+    return CHAIN_SAY(question, MSG_CHAIN_SUM_GOOD);
+}
+
+static enum msg choose_answer_on_duty(enum chain_state state)
+{
+    switch (state) {
+    case CHAIN_GOOD:
+        return MSG_CHAIN_ANSWER_GOOD;
+    case CHAIN_UNCONFIRMED:
+        return MSG_CHAIN_ANSWER_UNCONFIRMED;
+    case CHAIN_UNTRIED:
+        return MSG_CHAIN_ANSWER_UNTRIED;
+    default:
+        return MSG_CHAIN_ANSWER_BUT;
+    }
 }
 
 /* `when` begins the sentence. */
@@ -124,13 +146,7 @@ static void answer(const struct chain_question *question, const struct rehearsal
                                      CHAIN_COUNT(question, minutes), first->who, chain->detail)
                         : CHAIN_FILL(question, MSG_CHAIN_ANSWER_INSTEAD, first->who, chain->detail);
     } else {
-        chain->answer =
-            CHAIN_FILL(question,
-                       chain->state == CHAIN_GOOD          ? MSG_CHAIN_ANSWER_GOOD
-                       : chain->state == CHAIN_UNCONFIRMED ? MSG_CHAIN_ANSWER_UNCONFIRMED
-                       : chain->state == CHAIN_UNTRIED     ? MSG_CHAIN_ANSWER_UNTRIED
-                                                           : MSG_CHAIN_ANSWER_BUT,
-                       first->who);
+        chain->answer = CHAIN_FILL(question, choose_answer_on_duty(chain->state), first->who);
     }
     if (rank(played) > 0 && chain->state < CHAIN_WEAK) {
         chain->state = CHAIN_WEAK;
@@ -168,9 +184,8 @@ struct alarm_chain alarm_chain_judge(const struct chain_question *question)
     chain.links[CHAIN_HUB] = link_judge_hub(question);
     const struct rehearsal *worst = find_worst(&night);
     instant usual = instant_of_day(evening, CHAIN_USUALLY_PLAYED_S);
-    struct rehearsal played =
-        worst != NULL ? *worst
-                      : rehearsal_play(question, usual > question->now ? usual : question->now);
+    instant usual_or_now = usual > question->now ? usual : question->now;
+    struct rehearsal played = worst != NULL ? *worst : rehearsal_play(question, usual_or_now);
     answer(question, &played,
            worst != NULL ? CHAIN_FILL(question, MSG_CHAIN_FROM, CHAIN_WHEN(question, worst->at))
                          : CHAIN_SAY(question, MSG_CHAIN_TONIGHT),

@@ -137,6 +137,28 @@ static void end(struct store *store, struct drill *drill, enum drill_state state
     }
 }
 
+static enum drill_refusal find_refusal(struct store *store, const struct drill_plan *plan,
+                                       instant starts_at, instant now)
+{
+    struct drill other;
+    if (drill_find_open(store, plan->station, &other)) {
+        return DRILL_ANOTHER;
+    }
+    if (!has_channel(store, plan->station)) {
+        return DRILL_NO_CHANNEL;
+    }
+    if (starts_at < now || starts_at > now + DRILL_AHEAD_MAX_S) {
+        return DRILL_BAD_TIME;
+    }
+    if (plan->starts_at == 0 && has_alarm(store, plan->station, now)) {
+        return DRILL_ALARM;
+    }
+    if (drill_is_held_back(store, store_catalogue_locked(store), plan->station, starts_at)) {
+        return DRILL_NO_CALLS;
+    }
+    return DRILL_ALLOWED;
+}
+
 enum drill_refusal drill_plan(struct store *store, const struct drill_plan *plan, instant now)
 {
     struct member by;
@@ -152,14 +174,7 @@ enum drill_refusal drill_plan(struct store *store, const struct drill_plan *plan
     if (drill_find(store, drill.id, &other)) {
         return DRILL_ALLOWED;
     }
-    enum drill_refusal refusal =
-        drill_find_open(store, plan->station, &other)                        ? DRILL_ANOTHER
-        : !has_channel(store, plan->station)                                 ? DRILL_NO_CHANNEL
-        : drill.starts_at < now || drill.starts_at > now + DRILL_AHEAD_MAX_S ? DRILL_BAD_TIME
-        : plan->starts_at == 0 && has_alarm(store, plan->station, now)       ? DRILL_ALARM
-        : drill_is_held_back(store, store_catalogue_locked(store), plan->station, drill.starts_at)
-            ? DRILL_NO_CALLS
-            : DRILL_ALLOWED;
+    enum drill_refusal refusal = find_refusal(store, plan, drill.starts_at, now);
     if (refusal == DRILL_ALLOWED) {
         str_copy(drill.planned_by, sizeof drill.planned_by, by.id);
         drill_write(store, &drill);

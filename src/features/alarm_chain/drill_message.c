@@ -62,13 +62,15 @@ static void post_end(const struct message_context *context, const struct drill *
                      const char *key)
 {
     enum lang lang = context->settings->lang;
-    bool has_failed = drill->state == DRILL_UNANSWERED || drill->state == DRILL_UNSENT;
-    enum msg advice = has_failed                       ? MSG_DRILL_SEE_CHAIN
-                      : drill->state == DRILL_GAVE_WAY ? MSG_DRILL_SEE_ALARM
-                                                       : MSG_DRILL_NOTHING_TO_DO;
-    enum msg tag = drill->state == DRILL_PASSED ? MSG_DRILL_LINK_PASSED
-                   : has_failed                 ? MSG_DRILL_TAG_FAILED
-                                                : MSG_DRILL_LINK_OVER;
+    enum msg tag = MSG_DRILL_LINK_OVER, advice = MSG_DRILL_NOTHING_TO_DO;
+    if (drill->state == DRILL_PASSED) {
+        tag = MSG_DRILL_LINK_PASSED;
+    } else if (drill->state == DRILL_UNANSWERED || drill->state == DRILL_UNSENT) {
+        tag = MSG_DRILL_TAG_FAILED;
+        advice = MSG_DRILL_SEE_CHAIN;
+    } else if (drill->state == DRILL_GAVE_WAY) {
+        advice = MSG_DRILL_SEE_ALARM;
+    }
     struct notification post = {
         .key = key,
         .station = drill->station,

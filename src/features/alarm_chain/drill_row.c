@@ -8,10 +8,22 @@
 #include "core/store/internal.h"
 #include "features/emergency/alarm.h"
 #include "features/notifications/notification.h"
+#include "lib/db/columns.h"
 
-#define COLUMNS                                                                                    \
-    "id, station, planned_by, taken_by, state, planned_at, starts_at, next_at, ended_at, round,"   \
-    " has_neighbours"
+#define DRILL_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(DRILL_COLUMN_ID, "id")                                                                   \
+    NEXT(DRILL_COLUMN_STATION, "station")                                                          \
+    NEXT(DRILL_COLUMN_PLANNED_BY, "planned_by")                                                    \
+    NEXT(DRILL_COLUMN_TAKEN_BY, "taken_by")                                                        \
+    NEXT(DRILL_COLUMN_STATE, "state")                                                              \
+    NEXT(DRILL_COLUMN_PLANNED_AT, "planned_at")                                                    \
+    NEXT(DRILL_COLUMN_STARTS_AT, "starts_at")                                                      \
+    NEXT(DRILL_COLUMN_NEXT_AT, "next_at")                                                          \
+    NEXT(DRILL_COLUMN_ENDED_AT, "ended_at")                                                        \
+    NEXT(DRILL_COLUMN_ROUND, "round")                                                              \
+    NEXT(DRILL_COLUMN_HAS_NEIGHBOURS, "has_neighbours")
+enum { COLUMNS_NUMBERED(DRILL_COLUMNS) };
+#define COLUMNS COLUMNS_SQL(DRILL_COLUMNS)
 
 enum { RUNNING_MAX = 64 };
 
@@ -20,17 +32,19 @@ static size_t read_rows(struct query *query, struct drill *out, size_t max)
     size_t n = 0;
     for (; n < max && query_next(query); n++) {
         struct drill *drill = &out[n];
-        *drill = (struct drill){.state = (enum drill_state)query_int(query, 4),
-                                .planned_at = query_int(query, 5),
-                                .starts_at = query_int(query, 6),
-                                .next_at = query_int(query, 7),
-                                .ended_at = query_int(query, 8),
-                                .round = query_int(query, 9),
-                                .has_neighbours = query_int(query, 10) != 0};
-        str_copy(drill->id, sizeof drill->id, query_text(query, 0));
-        str_copy(drill->station, sizeof drill->station, query_text(query, 1));
-        str_copy(drill->planned_by, sizeof drill->planned_by, query_text(query, 2));
-        str_copy(drill->taken_by, sizeof drill->taken_by, query_text(query, 3));
+        *drill =
+            (struct drill){.state = (enum drill_state)query_int(query, DRILL_COLUMN_STATE),
+                           .planned_at = query_int(query, DRILL_COLUMN_PLANNED_AT),
+                           .starts_at = query_int(query, DRILL_COLUMN_STARTS_AT),
+                           .next_at = query_int(query, DRILL_COLUMN_NEXT_AT),
+                           .ended_at = query_int(query, DRILL_COLUMN_ENDED_AT),
+                           .round = query_int(query, DRILL_COLUMN_ROUND),
+                           .has_neighbours = query_int(query, DRILL_COLUMN_HAS_NEIGHBOURS) != 0};
+        str_copy(drill->id, sizeof drill->id, query_text(query, DRILL_COLUMN_ID));
+        str_copy(drill->station, sizeof drill->station, query_text(query, DRILL_COLUMN_STATION));
+        str_copy(drill->planned_by, sizeof drill->planned_by,
+                 query_text(query, DRILL_COLUMN_PLANNED_BY));
+        str_copy(drill->taken_by, sizeof drill->taken_by, query_text(query, DRILL_COLUMN_TAKEN_BY));
     }
     query_end(query);
     return n;

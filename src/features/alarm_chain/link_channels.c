@@ -99,6 +99,14 @@ static struct chain_link say_good(const struct survey *survey)
         CHAIN_SAY(question, MSG_CHAIN_DO_TRY_AGAIN)};
 }
 
+static enum msg advise_set_up(const char *provider, bool has_any_way)
+{
+    if (provider[0] != '\0') {
+        return MSG_CHAIN_CHANNELS_NO_TEMPLATE;
+    }
+    return has_any_way ? MSG_CHAIN_CHANNELS_ADD_PROVIDER : MSG_CHAIN_CHANNELS_ADD_ROBOT;
+}
+
 struct chain_link link_judge_channels(const struct chain_question *question,
                                       const struct night *night)
 {
@@ -126,9 +134,7 @@ struct chain_link link_judge_channels(const struct chain_question *question,
     return (struct chain_link){
         has_any ? CHAIN_WEAK : CHAIN_BROKEN,
         CHAIN_SAY(question, has_any ? MSG_CHAIN_CHANNELS_NO_CALLS : MSG_CHAIN_CHANNELS_NONE),
-        CHAIN_SAY(question, provider[0] != '\0' ? MSG_CHAIN_CHANNELS_NO_TEMPLATE
-                            : has_any           ? MSG_CHAIN_CHANNELS_ADD_PROVIDER
-                                                : MSG_CHAIN_CHANNELS_ADD_ROBOT),
+        CHAIN_SAY(question, advise_set_up(provider, has_any)),
         REMEDY_CHANNEL,
         provider,
         CHAIN_SAY(question, MSG_CHAIN_DO_SET_UP)};

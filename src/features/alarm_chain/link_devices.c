@@ -20,6 +20,14 @@ static struct health judge_health(const struct chain_question *question, unsigne
     return health;
 }
 
+static enum chain_state judge_hub_finding(const struct health_finding *one)
+{
+    if (!one->stops_service) {
+        return CHAIN_GOOD;
+    }
+    return one->check == HEALTH_DATABASE || one->check == HEALTH_HUB ? CHAIN_BROKEN : CHAIN_WEAK;
+}
+
 /* A full disk and a missing journal weaken it only, because alarms are still stored and sent. */
 struct chain_link link_judge_hub(const struct chain_question *question)
 {
@@ -29,10 +37,7 @@ struct chain_link link_judge_hub(const struct chain_question *question)
                               "",         CHAIN_SAY(question, MSG_HEALTH_CHAIN_SEE)};
     for (size_t i = 0; i < health.n; i++) {
         const struct health_finding *one = &health.findings[i];
-        enum chain_state state = !one->stops_service ? CHAIN_GOOD
-                                 : one->check == HEALTH_DATABASE || one->check == HEALTH_HUB
-                                     ? CHAIN_BROKEN
-                                     : CHAIN_WEAK;
+        enum chain_state state = judge_hub_finding(one);
         if (state > link.state) {
             link.state = state;
             link.finding = one->says.in[question->lang];
@@ -88,10 +93,9 @@ struct chain_link link_judge_kiosks(const struct chain_question *question)
         link.finding =
             active > 0 ? CHAIN_FILL(question, MSG_CHAIN_KIOSKS_GOOD, CHAIN_COUNT(question, heard))
                        : CHAIN_SAY(question, MSG_CHAIN_KIOSKS_NONE);
-        link.detail = active == 0 ? ""
-                                  : CHAIN_SAY(question, door != STATION_DOOR_UNKNOWN
-                                                            ? MSG_CHAIN_KIOSKS_WATCHED
-                                                            : MSG_CHAIN_KIOSKS_UNWATCHED);
+        enum msg watching =
+            door != STATION_DOOR_UNKNOWN ? MSG_CHAIN_KIOSKS_WATCHED : MSG_CHAIN_KIOSKS_UNWATCHED;
+        link.detail = active == 0 ? "" : CHAIN_SAY(question, watching);
         return link;
     }
     bool is_closed = silent->level != HEALTH_PROBLEM;

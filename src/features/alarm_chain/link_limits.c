@@ -92,10 +92,13 @@ struct chain_link link_judge_limits(const struct chain_question *question,
         return link;
     }
     link.state = used_up != NULL || most < 2 ? CHAIN_BROKEN : CHAIN_WEAK;
-    link.finding = used_up != NULL ? CHAIN_FILL(question, MSG_CHAIN_LIMITS_USED_UP, used_up)
-                   : most < LADDER_FIRST_ROUNDS
-                       ? CHAIN_FILL(question, MSG_CHAIN_LIMITS_LOW, CHAIN_COUNT(question, most))
-                       : CHAIN_FILL(question, MSG_CHAIN_LIMITS_REFUSED, shortage.limited);
+    if (used_up != NULL) {
+        link.finding = CHAIN_FILL(question, MSG_CHAIN_LIMITS_USED_UP, used_up);
+    } else if (most < LADDER_FIRST_ROUNDS) {
+        link.finding = CHAIN_FILL(question, MSG_CHAIN_LIMITS_LOW, CHAIN_COUNT(question, most));
+    } else {
+        link.finding = CHAIN_FILL(question, MSG_CHAIN_LIMITS_REFUSED, shortage.limited);
+    }
     link.detail = say_remedy(question, &best->limits);
     link.action = CHAIN_SAY(question, MSG_CHAIN_DO_RAISE);
     return link;

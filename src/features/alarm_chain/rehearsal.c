@@ -25,7 +25,10 @@ struct stage {
 
 static int order_of(const struct chain_step *step)
 {
-    return step->is_post ? 0 : step->is_on_duty ? 1 : 2;
+    if (step->is_post) {
+        return 0;
+    }
+    return step->is_on_duty ? 1 : 2;
 }
 
 static void add_step(struct stage *stage, struct chain_step step)
@@ -55,6 +58,14 @@ static bool has_step(const struct stage *stage, bool is_post, const char *member
     return false;
 }
 
+static enum chain_state judge_channel(const struct channel *channel, instant now)
+{
+    if (channel->failing_since != 0) {
+        return CHAIN_BROKEN;
+    }
+    return channel->sent_at < now - CHAIN_PROOF_S ? CHAIN_UNTRIED : CHAIN_GOOD;
+}
+
 static void play_post(struct stage *stage, instant at)
 {
     const struct chain_question *question = stage->question;
@@ -68,9 +79,7 @@ static void play_post(struct stage *stage, instant at)
                               .phone = ""};
     size_t n = channel_list(question->store, question->station, question->arena, &channels);
     for (const struct channel *one = channels; one < channels + n; one++) {
-        enum chain_state state = one->failing_since != 0                        ? CHAIN_BROKEN
-                                 : one->sent_at < question->now - CHAIN_PROOF_S ? CHAIN_UNTRIED
-                                                                                : CHAIN_GOOD;
+        enum chain_state state = judge_channel(one, question->now);
         if (messaging_kind_is_robot(one->kind) &&
             (step.state == CHAIN_UNUSED || state < step.state)) {
             step.state = state;
@@ -90,6 +99,21 @@ static const char *say_holiday(const struct chain_question *question, const stru
                                   : role;
 }
 
+static const char *say_duty_role(const struct chain_question *question,
+                                 const struct chain_step *step, const struct on_duty *duty)
+{
+    if (step->has_left) {
+        return CHAIN_SAY(question, MSG_CHAIN_ROLE_LEFT);
+    }
+    if (!duty->is_certain) {
+        return say_holiday(question, step);
+    }
+    if (step->member[0] != '\0') {
+        return CHAIN_SAY(question, MSG_CHAIN_ROLE_DUTY);
+    }
+    return CHAIN_FILL(question, MSG_CHAIN_ROLE_DUTY_PHONE, duty->phone);
+}
+
 static void find_role(const struct stage *stage, struct chain_step *step)
 {
     const struct chain_question *question = stage->question;
@@ -101,11 +125,7 @@ static void find_role(const struct stage *stage, struct chain_step *step)
             step->has_left = stage->rota.entries[i].has_left;
             step->is_on_duty = one->is_certain;
             step->who = step->member[0] != '\0' ? step->who : stage->rota.entries[i].name;
-            step->role = step->has_left     ? CHAIN_SAY(question, MSG_CHAIN_ROLE_LEFT)
-                         : !one->is_certain ? say_holiday(question, step)
-                         : step->member[0] != '\0'
-                             ? CHAIN_SAY(question, MSG_CHAIN_ROLE_DUTY)
-                             : CHAIN_FILL(question, MSG_CHAIN_ROLE_DUTY_PHONE, one->phone);
+            step->role = say_duty_role(question, step, one);
             return;
         }
     }
@@ -130,10 +150,13 @@ static bool play_call(struct stage *stage, const struct notification_entry *call
     step.is_used_up = facts.is_used_up;
     step.is_limited = facts.is_limited;
     bool rings = can_send && facts.problem == NULL && !facts.is_used_up;
-    step.state = !rings || step.has_left ? CHAIN_BROKEN
-                 : facts.is_proven       ? CHAIN_GOOD
-                 : facts.is_accepted     ? CHAIN_UNCONFIRMED
-                                         : CHAIN_UNTRIED;
+    if (!rings || step.has_left) {
+        step.state = CHAIN_BROKEN;
+    } else if (facts.is_proven) {
+        step.state = CHAIN_GOOD;
+    } else {
+        step.state = facts.is_accepted ? CHAIN_UNCONFIRMED : CHAIN_UNTRIED;
+    }
     if (!has_step(stage, false, step.member, step.phone)) {
         add_step(stage, step);
     }

@@ -3,15 +3,21 @@
 #include "core/i18n/msg/alarms.h"
 #include "core/staff/member.h"
 
+static const char *name_duty(const struct chain_question *question, const struct on_duty *on)
+{
+    if (on->duty != NULL) {
+        return text_in(on->duty->name, question->lang);
+    }
+    return CHAIN_SAY(question,
+                     on->kind == ON_DUTY_NIGHT ? MSG_CHAIN_NIGHT_PHONE : MSG_CHAIN_DESK_PHONE);
+}
+
 static void add(const struct chain_question *question, struct rota *rota, struct on_duty on,
                 bool is_vacant)
 {
     struct member member;
     rota->entries[rota->n++] = (struct rota_entry){
-        on,
-        on.duty != NULL ? text_in(on.duty->name, question->lang)
-                        : CHAIN_SAY(question, on.kind == ON_DUTY_NIGHT ? MSG_CHAIN_NIGHT_PHONE
-                                                                       : MSG_CHAIN_DESK_PHONE),
+        on, name_duty(question, &on),
         is_vacant || (on.member[0] != '\0' &&
                       !(member_find(question->store, on.member, &member) && member.is_active))};
 }

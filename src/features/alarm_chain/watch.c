@@ -111,9 +111,10 @@ static void watch_kiosks(const struct message_context *context)
 static instant find_next_look(instant now)
 {
     instant afternoon = instant_of_day(day_of_instant(now), CHAIN_TELL_FROM_S);
-    return now < afternoon                         ? afternoon
-           : second_of_instant(now) < TELL_UNTIL_S ? now + LINKS_EVERY_S
-                                                   : afternoon + DAY_S;
+    if (now < afternoon) {
+        return afternoon;
+    }
+    return second_of_instant(now) < TELL_UNTIL_S ? now + LINKS_EVERY_S : afternoon + DAY_S;
 }
 
 static void run(struct store *store, const struct due_row *due, instant now)

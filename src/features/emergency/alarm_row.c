@@ -14,31 +14,31 @@ enum { ROW_KEY_SIZE = ALARM_ID_SIZE + KIOSK_ID_SIZE };
 
 void alarm_row_read(struct query *query, struct alarm *out)
 {
-    *out = (struct alarm){.raised_at = query_int(query, 12),
-                          .due_at = query_int(query, 13),
-                          .taken_at = query_int(query, 14),
-                          .arrived_at = query_int(query, 15),
-                          .closed_at = query_int(query, 16),
-                          .is_by_link = query_int(query, 17) != 0,
-                          .link_at = query_int(query, 18),
-                          .lapsed_at = query_int(query, 19),
-                          .dropped_at = query_int(query, 22),
-                          .is_discreet = query_int(query, 24) != 0};
-    TAKE(out->id, query_text(query, 0));
-    TAKE(out->station, query_text(query, 1));
-    TAKE(out->kiosk, query_text(query, 2));
-    TAKE(out->kind, query_text(query, 3));
+    *out = (struct alarm){.raised_at = query_int(query, ALARM_COLUMN_RAISED_AT),
+                          .due_at = query_int(query, ALARM_COLUMN_DUE_AT),
+                          .taken_at = query_int(query, ALARM_COLUMN_TAKEN_AT),
+                          .arrived_at = query_int(query, ALARM_COLUMN_ARRIVED_AT),
+                          .closed_at = query_int(query, ALARM_COLUMN_CLOSED_AT),
+                          .is_by_link = query_int(query, ALARM_COLUMN_IS_BY_LINK) != 0,
+                          .link_at = query_int(query, ALARM_COLUMN_LINK_AT),
+                          .lapsed_at = query_int(query, ALARM_COLUMN_LAPSED_AT),
+                          .dropped_at = query_int(query, ALARM_COLUMN_DROPPED_AT),
+                          .is_discreet = query_int(query, ALARM_COLUMN_IS_DISCREET) != 0};
+    TAKE(out->id, query_text(query, ALARM_COLUMN_ID));
+    TAKE(out->station, query_text(query, ALARM_COLUMN_STATION));
+    TAKE(out->kiosk, query_text(query, ALARM_COLUMN_KIOSK));
+    TAKE(out->kind, query_text(query, ALARM_COLUMN_KIND));
     for (int lang = 0; lang < LANG_COUNT; lang++) {
-        TAKE(out->what[lang], query_text(query, 4 + lang));
-        TAKE(out->where[lang], query_text(query, 6 + lang));
+        TAKE(out->what[lang], query_text(query, ALARM_COLUMN_WHAT_ZH + lang));
+        TAKE(out->where[lang], query_text(query, ALARM_COLUMN_WHERE_ZH + lang));
     }
-    TAKE(out->raised_by, query_text(query, 8));
-    TAKE(out->taken_by, query_text(query, 9));
-    TAKE(out->closed_by, query_text(query, 10));
-    TAKE(out->result, query_text(query, 11));
-    TAKE(out->link_by, query_text(query, 20));
-    TAKE(out->confirmed_by, query_text(query, 21));
-    TAKE(out->ticket, query_text(query, 23));
+    TAKE(out->raised_by, query_text(query, ALARM_COLUMN_RAISED_BY));
+    TAKE(out->taken_by, query_text(query, ALARM_COLUMN_TAKEN_BY));
+    TAKE(out->closed_by, query_text(query, ALARM_COLUMN_CLOSED_BY));
+    TAKE(out->result, query_text(query, ALARM_COLUMN_RESULT));
+    TAKE(out->link_by, query_text(query, ALARM_COLUMN_LINK_BY));
+    TAKE(out->confirmed_by, query_text(query, ALARM_COLUMN_CONFIRMED_BY));
+    TAKE(out->ticket, query_text(query, ALARM_COLUMN_TICKET));
 }
 
 void alarm_row_find_any(struct store *store, const char *id, struct alarm *out)

@@ -3,13 +3,39 @@
 #define FEATURES_EMERGENCY_ALARM_ROW_H
 
 #include "features/emergency/alarm.h"
+#include "lib/db/columns.h"
 
 struct query;
 
-#define ALARM_COLUMNS                                                                              \
-    "id, station, kiosk, kind, what_zh, what_en, where_zh, where_en, raised_by, taken_by,"         \
-    " closed_by, result, raised_at, due_at, taken_at, arrived_at, closed_at, is_by_link, link_at," \
-    " lapsed_at, link_by, confirmed_by, dropped_at, ticket, is_discreet"
+#define ALARM_COLUMN_LIST(FIRST, NEXT)                                                             \
+    FIRST(ALARM_COLUMN_ID, "id")                                                                   \
+    NEXT(ALARM_COLUMN_STATION, "station")                                                          \
+    NEXT(ALARM_COLUMN_KIOSK, "kiosk")                                                              \
+    NEXT(ALARM_COLUMN_KIND, "kind")                                                                \
+    NEXT(ALARM_COLUMN_WHAT_ZH, "what_zh")                                                          \
+    NEXT(ALARM_COLUMN_WHAT_EN, "what_en")                                                          \
+    NEXT(ALARM_COLUMN_WHERE_ZH, "where_zh")                                                        \
+    NEXT(ALARM_COLUMN_WHERE_EN, "where_en")                                                        \
+    NEXT(ALARM_COLUMN_RAISED_BY, "raised_by")                                                      \
+    NEXT(ALARM_COLUMN_TAKEN_BY, "taken_by")                                                        \
+    NEXT(ALARM_COLUMN_CLOSED_BY, "closed_by")                                                      \
+    NEXT(ALARM_COLUMN_RESULT, "result")                                                            \
+    NEXT(ALARM_COLUMN_RAISED_AT, "raised_at")                                                      \
+    NEXT(ALARM_COLUMN_DUE_AT, "due_at")                                                            \
+    NEXT(ALARM_COLUMN_TAKEN_AT, "taken_at")                                                        \
+    NEXT(ALARM_COLUMN_ARRIVED_AT, "arrived_at")                                                    \
+    NEXT(ALARM_COLUMN_CLOSED_AT, "closed_at")                                                      \
+    NEXT(ALARM_COLUMN_IS_BY_LINK, "is_by_link")                                                    \
+    NEXT(ALARM_COLUMN_LINK_AT, "link_at")                                                          \
+    NEXT(ALARM_COLUMN_LAPSED_AT, "lapsed_at")                                                      \
+    NEXT(ALARM_COLUMN_LINK_BY, "link_by")                                                          \
+    NEXT(ALARM_COLUMN_CONFIRMED_BY, "confirmed_by")                                                \
+    NEXT(ALARM_COLUMN_DROPPED_AT, "dropped_at")                                                    \
+    NEXT(ALARM_COLUMN_TICKET, "ticket")                                                            \
+    NEXT(ALARM_COLUMN_IS_DISCREET, "is_discreet")
+enum { COLUMNS_NUMBERED(ALARM_COLUMN_LIST) };
+
+#define ALARM_COLUMNS COLUMNS_SQL(ALARM_COLUMN_LIST)
 
 /* The query has selected ALARM_COLUMNS. */
 void alarm_row_read(struct query *query, struct alarm *out);

@@ -67,11 +67,13 @@ void cry_show(struct ledger_call *call, const struct alarm *alarm)
     const char *words = find_words_page(call, alarm->ticket);
     bool is_open = alarm->closed_at == 0;
     call->page.up = "alarm";
-    ledger_title(call, LT(call, MSG_CRY_TITLE),
-                 is_open ? LT(call, MSG_ALARM_NOBODY)
-                 : member_find_any(call->store, alarm->closed_by, &taker)
-                     ? LF(call, MSG_ESCALATION_TAKEN_BY, taker.name)
-                     : NULL);
+    const char *taking = NULL;
+    if (is_open) {
+        taking = LT(call, MSG_ALARM_NOBODY);
+    } else if (member_find_any(call->store, alarm->closed_by, &taker)) {
+        taking = LF(call, MSG_ESCALATION_TAKEN_BY, taker.name);
+    }
+    ledger_title(call, LT(call, MSG_CRY_TITLE), taking);
     bool lacks_reader = cry_lacks_reader(call->store, alarm, call->member);
     ledger_note(call, OUTLINE_CAUTION,
                 LT(call, lacks_reader ? MSG_CRY_NO_READER : MSG_CRISIS_MARK_HINT), NULL);
@@ -114,15 +116,17 @@ static void end_by_taking(struct application *a)
     }
     news.taken_at = news.closed_at = alarm_time_of(a, a->judged_at);
     hex_encode(a->body.op.bytes, sizeof a->body.op.bytes, news.id);
-    struct query *row =
-        is_of_request
-            ? db_query(a->store->db,
+    struct query *row;
+    if (is_of_request) {
+        instant raised_until = str_equal(a->op->kiosk, "hub") ? INT64_MAX : news.taken_at;
+        row = db_query(a->store->db,
                        "SELECT id FROM alarm WHERE ticket = ?1 AND ticket <> '' AND kind = ?2"
                        " AND closed_at = 0 AND raised_at <= ?3",
-                       "ssi", a->body.ticket, CRY_KIND,
-                       str_equal(a->op->kiosk, "hub") ? INT64_MAX : news.taken_at)
-            : db_query(a->store->db, "SELECT id FROM alarm WHERE id = ?1 AND kind = ?2", "ss",
+                       "ssi", a->body.ticket, CRY_KIND, raised_until);
+    } else {
+        row = db_query(a->store->db, "SELECT id FROM alarm WHERE id = ?1 AND kind = ?2", "ss",
                        news.id, CRY_KIND);
+    }
     bool is_found = query_next(row) && str_copy(news.id, sizeof news.id, query_text(row, 0));
     query_end(row);
     if (is_found) {

@@ -136,10 +136,13 @@ static bool find_report(struct application *a, struct arena *arena, struct life_
 static const char *name_reporter(const json_t *body)
 {
     const char *by = row_text(body, "by"), *helper = row_text(body, "helper");
-    return by[0] != '\0'                             ? by
-           : helper[0] != '\0'                       ? helper
-           : str_equal(row_text(body, "via"), "api") ? "API"
-                                                     : "";
+    if (by[0] != '\0') {
+        return by;
+    }
+    if (helper[0] != '\0') {
+        return helper;
+    }
+    return str_equal(row_text(body, "via"), "api") ? "API" : "";
 }
 
 static struct alarm make_alarm(struct store *store, const struct op *op,
@@ -246,10 +249,14 @@ static bool decide(struct application *a, const struct life_report *report, stru
     if (n > 0 && known[0].closed_at == 0) {
         return false;
     }
-    return a->kind == OP_JOIN         ? kind != NULL && joins_danger(a, kind)
-           : a->kind == OP_RECLASSIFY ? is_danger(kind, report->urgency)
-                                      : (n > 0 && !str_equal(known[0].result, ALARM_FALSE)) ||
-                                            is_own_danger(a->store, report, arena);
+    if (a->kind == OP_JOIN) {
+        return kind != NULL && joins_danger(a, kind);
+    }
+    if (a->kind == OP_RECLASSIFY) {
+        return is_danger(kind, report->urgency);
+    }
+    return (n > 0 && !str_equal(known[0].result, ALARM_FALSE)) ||
+           is_own_danger(a->store, report, arena);
 }
 
 static void raise_at_hub(struct application *a, struct arena *arena)

@@ -86,10 +86,13 @@ static struct text say_place(const struct catalogue *catalogue, const struct fie
     if (estate != NULL && field->class == FIELD_CLASS_OPEN && row_int(place, "building") > 0) {
         return say_building(estate, row_int(place, "building"), arena);
     }
-    return estate != NULL     ? estate->name
-           : landmark != NULL ? join(arena, road->name, landmark->name)
-           : road != NULL     ? road->name
-                              : (struct text){"", ""};
+    if (estate != NULL) {
+        return estate->name;
+    }
+    if (landmark != NULL) {
+        return join(arena, road->name, landmark->name);
+    }
+    return road != NULL ? road->name : (struct text){"", ""};
 }
 
 static struct text say_where(const struct catalogue *catalogue, const struct request_kind *form,

@@ -164,9 +164,10 @@ static const char *escape_words(struct ledger_call *call, const struct ward *war
                                 const struct person_details *details)
 {
     bool has_phone = details->phone[0] != '\0' || details->contact_phone[0] != '\0';
-    return LT(call, ward->escape == CARE_CARRY ? MSG_RESPONSE_CARRY
-                    : has_phone                ? MSG_RESPONSE_CALL
-                                               : MSG_RESPONSE_KNOCK);
+    if (ward->escape == CARE_CARRY) {
+        return LT(call, MSG_RESPONSE_CARRY);
+    }
+    return LT(call, has_phone ? MSG_RESPONSE_CALL : MSG_RESPONSE_KNOCK);
 }
 
 /* Returns its lines on paper. */

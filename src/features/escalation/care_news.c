@@ -28,7 +28,10 @@ static instant find_reminder_time(const struct message_context *context, instant
                                   bool is_day_off)
 {
     instant at = escalation_after_quiet(context->settings, due_at - 3 * (instant)HOUR_S);
-    return !is_day_off ? due_at - HOUR_S / 2 : at < due_at - HOUR_S ? at : due_at - HOUR_S;
+    if (!is_day_off) {
+        return due_at - HOUR_S / 2;
+    }
+    return at < due_at - HOUR_S ? at : due_at - HOUR_S;
 }
 
 /* Reading every file is costly. The calls of a day off can change hands, so they are read hourly

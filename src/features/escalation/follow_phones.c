@@ -129,9 +129,12 @@ void follow_phones_give_all_clear(const struct message_context *context,
     const struct alarm *alarm = incident->alarm;
     /* The member who took or closed it knows. */
     bool is_taken = incident->state == INCIDENT_TAKEN;
-    const char *knows = alarm != NULL ? (is_taken ? alarm->taken_by : alarm->closed_by)
-                        : is_taken    ? incident->staff
-                                      : "";
+    const char *knows = "";
+    if (alarm != NULL) {
+        knows = is_taken ? alarm->taken_by : alarm->closed_by;
+    } else if (is_taken) {
+        knows = incident->staff;
+    }
     if (alarm != NULL && alarm->taken_at != 0 && alarm->arrived_at == 0) {
         woken[n++] = (struct woken){context->station, alarm->taken_by, "", alarm->taken_by};
     }

@@ -10,6 +10,14 @@ const char *job_standing_make_key(struct arena *arena, const struct job *job)
     return arena_printf(arena, NOTIFICATION_TOPIC_JOB "/%s/", job->id);
 }
 
+static enum party_told parse_told(const char *state)
+{
+    if (str_equal(state, "sent")) {
+        return PARTY_SENT;
+    }
+    return str_equal(state, "queued") || str_equal(state, "sending") ? PARTY_QUEUED : PARTY_FAILED;
+}
+
 struct party_reach party_find_reach(struct store *store, const struct job *job)
 {
     struct arena arena = {0};
@@ -18,11 +26,7 @@ struct party_reach party_find_reach(struct store *store, const struct job *job)
         store->db, "SELECT state, state_at" JOB_MESSAGES " AND state <> 'withdrawn' ORDER BY id",
         "ss", job->ticket, job_standing_make_key(&arena, job));
     while (query_next(row)) {
-        const char *state = query_text(row, 0);
-        enum party_told told = str_equal(state, "sent") ? PARTY_SENT
-                               : str_equal(state, "queued") || str_equal(state, "sending")
-                                   ? PARTY_QUEUED
-                                   : PARTY_FAILED;
+        enum party_told told = parse_told(query_text(row, 0));
         best = told > best.told ? (struct party_reach){told, query_int(row, 1)} : best;
     }
     arena_fini(&arena);

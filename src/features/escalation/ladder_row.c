@@ -2,27 +2,40 @@
 
 #include "core/store/internal.h"
 #include "features/escalation/ladder.h"
+#include "lib/db/columns.h"
+
+#define LADDER_COLUMNS(FIRST, NEXT)                                                                \
+    FIRST(LADDER_COLUMN_STATE, "state")                                                            \
+    NEXT(LADDER_COLUMN_ROUND, "round")                                                             \
+    NEXT(LADDER_COLUMN_BEGAN_AT, "began_at")                                                       \
+    NEXT(LADDER_COLUMN_HAS_LAPSED, "has_lapsed")                                                   \
+    NEXT(LADDER_COLUMN_HAS_NEIGHBOURS, "has_neighbours")                                           \
+    NEXT(LADDER_COLUMN_NEXT_AT, "next_at")                                                         \
+    NEXT(LADDER_COLUMN_WRITTEN_AT, "written_at")                                                   \
+    NEXT(LADDER_COLUMN_TAKEN_AT, "taken_at")                                                       \
+    NEXT(LADDER_COLUMN_STEP, "step")
+enum { COLUMNS_NUMBERED(LADDER_COLUMNS) };
 
 bool ladder_read(struct store *store, const char *topic, const char *ref, struct ladder *out)
 {
     struct query *query =
         db_query(store->db,
-                 "SELECT state, round, began_at, has_lapsed, has_neighbours, next_at, written_at,"
-                 " taken_at, step FROM ladder WHERE topic = ?1 AND ref = ?2",
+                 "SELECT " COLUMNS_SQL(LADDER_COLUMNS) " FROM ladder WHERE topic = ?1 AND ref = ?2",
                  "ss", topic, ref);
     *out = (struct ladder){.state = INCIDENT_CLOSED};
     if (!query_next(query)) {
         return false;
     }
-    *out = (struct ladder){.state = (enum incident_state)query_int(query, 0),
-                           .at = {.round = query_int(query, 1),
-                                  .began_at = query_int(query, 2),
-                                  .has_lapsed = query_int(query, 3) != 0,
-                                  .has_neighbours = query_int(query, 4) != 0},
-                           .next_at = query_int(query, 5),
-                           .written_at = query_int(query, 6),
-                           .taken_at = query_int(query, 7),
-                           .step = (enum step)query_int(query, 8)};
+    *out = (struct ladder){
+        .state = (enum incident_state)query_int(query, LADDER_COLUMN_STATE),
+        .at = {.round = query_int(query, LADDER_COLUMN_ROUND),
+               .began_at = query_int(query, LADDER_COLUMN_BEGAN_AT),
+               .has_lapsed = query_int(query, LADDER_COLUMN_HAS_LAPSED) != 0,
+               .has_neighbours = query_int(query, LADDER_COLUMN_HAS_NEIGHBOURS) != 0},
+        .next_at = query_int(query, LADDER_COLUMN_NEXT_AT),
+        .written_at = query_int(query, LADDER_COLUMN_WRITTEN_AT),
+        .taken_at = query_int(query, LADDER_COLUMN_TAKEN_AT),
+        .step = (enum step)query_int(query, LADDER_COLUMN_STEP)};
     query_end(query);
     return true;
 }

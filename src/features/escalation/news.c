@@ -37,7 +37,14 @@ static const char *const kind_names[] = {NEWS_KIND_LIST(WORD_OF)};
 
 static const char *name_kind(enum news_kind kind)
 {
-    return kind == NEWS_JOB_BACK ? "job_back" : kind == NEWS_WORDS ? "words" : kind_names[kind];
+    switch (kind) {
+    case NEWS_JOB_BACK:
+        return "job_back";
+    case NEWS_WORDS:
+        return "words";
+    default:
+        return kind_names[kind];
+    }
 }
 
 static bool has_kind(uint32_t set, enum news_kind kind)

@@ -75,7 +75,8 @@ enum station_door on_duty_find_door(const struct catalogue *catalogue, const cha
     if (door != STATION_DOOR_UNKNOWN) {
         return door;
     }
-    return !settings->has_open_hours          ? STATION_DOOR_UNKNOWN
-           : escalation_is_open(settings, at) ? STATION_DOOR_OPEN
-                                              : STATION_DOOR_SHUT;
+    if (!settings->has_open_hours) {
+        return STATION_DOOR_UNKNOWN;
+    }
+    return escalation_is_open(settings, at) ? STATION_DOOR_OPEN : STATION_DOOR_SHUT;
 }

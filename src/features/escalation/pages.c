@@ -38,6 +38,14 @@ static const char *say_outcome(struct ledger_call *call, const struct notificati
               text_moment(call->arena, call->lang, entry->state_at, call->now));
 }
 
+static const char *name_way(const struct ledger_call *call, const struct notification_entry *entry)
+{
+    if (entry->way == MESSAGING_POST) {
+        return entry->channel;
+    }
+    return LT(call, entry->way == MESSAGING_CALL ? MSG_ESCALATION_BY_CALL : MSG_ESCALATION_BY_TEXT);
+}
+
 /* One line for all rounds: the first message that was accepted, or else the latest attempt. If a
  * later one was stopped by a limit, was missed or is confirmed, the line says that too. */
 static void put_route(struct ledger_call *call, const struct notification_entry *entries, size_t n)
@@ -53,10 +61,7 @@ static void put_route(struct ledger_call *call, const struct notification_entry 
             sent += latest->state == NOTIFICATION_SENT;
         }
     }
-    const char *way = shown->way == MESSAGING_POST
-                          ? shown->channel
-                          : LT(call, shown->way == MESSAGING_CALL ? MSG_ESCALATION_BY_CALL
-                                                                  : MSG_ESCALATION_BY_TEXT);
+    const char *way = name_way(call, shown);
     const char *outcome = say_outcome(call, shown);
     if (sent > 1) {
         outcome = LF(call, MSG_ESCALATION_TIMES, outcome, LN(call, sent));

@@ -98,10 +98,13 @@ static enum reach_state sum_up(const struct notification_entry *entries, size_t 
         has_failed = has_failed || entries[i].is_stalled || state == NOTIFICATION_FAILED ||
                      state == NOTIFICATION_UNKNOWN;
     }
-    return is_posted    ? REACH_POSTED
-           : is_trying  ? REACH_TRYING
-           : has_failed ? REACH_FAILED
-                        : REACH_NOBODY;
+    if (is_posted) {
+        return REACH_POSTED;
+    }
+    if (is_trying) {
+        return REACH_TRYING;
+    }
+    return has_failed ? REACH_FAILED : REACH_NOBODY;
 }
 
 /* Messages from before a request was reopened or passed on do not say that it is waiting again. */

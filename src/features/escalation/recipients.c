@@ -129,6 +129,14 @@ void recipients_call_member(const struct recipients *recipients, const char *sta
     }
 }
 
+static const char *name_recipient(const struct on_duty *one)
+{
+    if (one->kind == ON_DUTY_ROTA) {
+        return one->duty->id;
+    }
+    return one->kind == ON_DUTY_DESK ? RECIPIENT_DESK : RECIPIENT_NIGHT;
+}
+
 bool recipients_call_on_duty(const struct recipients *recipients, const char *station,
                              bool is_insistent)
 {
@@ -138,10 +146,7 @@ bool recipients_call_on_duty(const struct recipients *recipients, const char *st
     size_t n = on_duty_list(context->catalogue, station, context->now, phones);
     for (size_t i = 0; i < n; i++) {
         const struct on_duty *one = &phones[i];
-        struct notification to = {.public_phone = one->phone,
-                                  .recipient = one->kind == ON_DUTY_ROTA   ? one->duty->id
-                                               : one->kind == ON_DUTY_DESK ? RECIPIENT_DESK
-                                                                           : RECIPIENT_NIGHT};
+        struct notification to = {.public_phone = one->phone, .recipient = name_recipient(one)};
         is_staffed = is_staffed || (one->is_certain && one->kind != ON_DUTY_NIGHT);
         recipients_call_member(recipients, station, one->member);
         if (!is_insistent && has_phone(context->store, one->member)) {

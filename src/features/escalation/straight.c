@@ -35,11 +35,16 @@ void straight_forget(struct store *store, const struct due_row *due, instant now
 static int rank(const struct member *member, const struct incident *request, const char *named)
 {
     enum { ANY_MANAGER = 1, OWN_MANAGER, OFFICER, NAMED };
-    return str_equal(member->id, named)                                               ? NAMED
-           : member->role == MEMBER_OFFICER && member_has_grid(member, request->grid) ? OFFICER
-           : member->role != MEMBER_HEAD                                              ? 0
-           : member->station[0] != '\0'                                               ? OWN_MANAGER
-                                                                                      : ANY_MANAGER;
+    if (str_equal(member->id, named)) {
+        return NAMED;
+    }
+    if (member->role == MEMBER_OFFICER && member_has_grid(member, request->grid)) {
+        return OFFICER;
+    }
+    if (member->role != MEMBER_HEAD) {
+        return 0;
+    }
+    return member->station[0] != '\0' ? OWN_MANAGER : ANY_MANAGER;
 }
 
 static const char *choose_member(struct store *store, const struct incident *request,
