@@ -24,10 +24,13 @@ void by_phone_gather(struct store *store, const struct bookable *bookable, const
 static instant find_date(struct store *store, struct query *row)
 {
     struct session_plan plan;
-    return query_int(row, 2) != 0 ? query_int(row, 2)
-           : catalogue_find_session(store_catalogue(store), query_text(row, 3), &plan)
-               ? plan.starts_at
-               : query_int(row, 6);
+    if (query_int(row, 2) != 0) {
+        return query_int(row, 2);
+    }
+    if (catalogue_find_session(store_catalogue(store), query_text(row, 3), &plan)) {
+        return plan.starts_at;
+    }
+    return query_int(row, 6);
 }
 
 size_t by_phone_list_changes(struct store *store, const char *ticket, struct arena *arena,

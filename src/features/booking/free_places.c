@@ -33,7 +33,10 @@ int32_t free_places_count_spare(struct store *store, const char *session, instan
 {
     int32_t empty = free_places_count_empty(store, session, now);
     int32_t balance = empty > 0 ? pool_balance(store, session, "hub", 0) : 0;
-    return balance >= 0 ? empty : empty + balance > 0 ? empty + balance : 0;
+    if (balance >= 0) {
+        return empty;
+    }
+    return empty + balance > 0 ? empty + balance : 0;
 }
 
 int32_t free_places_count(struct store *store, const char *session,

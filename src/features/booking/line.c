@@ -150,11 +150,11 @@ void line_gather(struct application *a, const char *session, struct booking_fact
 instant line_find_turn(const struct application *a, const struct booking_facts *facts,
                        const struct turns *turns, int32_t seats, instant wanted_at)
 {
-    int32_t turn_s =
-        facts->has_turns
-            ? turns_give(turns, seats,
-                         wanted_at > facts->starts_at ? wanted_at - facts->starts_at : 0,
-                         line_find_now(a, facts->is_there) - facts->starts_at, facts->is_there)
-            : TURN_NONE;
+    if (!facts->has_turns) {
+        return 0;
+    }
+    instant wanted_s = wanted_at > facts->starts_at ? wanted_at - facts->starts_at : 0;
+    instant late_s = line_find_now(a, facts->is_there) - facts->starts_at;
+    int32_t turn_s = turns_give(turns, seats, wanted_s, late_s, facts->is_there);
     return turn_s != TURN_NONE ? facts->starts_at + turn_s : 0;
 }

@@ -45,11 +45,14 @@ static void decide_session(const struct promise *all, const struct promise_fate 
         }
     }
     for (size_t i = 0; i < n; i++) {
-        /* A party that had no turn was told the start, so the earliest turn suits it best. */
-        out[i].turn_s = !out[i].is_needed ? TURN_NONE
-                        : all[i].turn_s == TURN_NONE
-                            ? turns_give(&turns, all[i].seats, 0, late_s, false)
-                            : find_least_crowded(turns, all[i].seats, late_s);
+        if (!out[i].is_needed) {
+            out[i].turn_s = TURN_NONE;
+        } else if (all[i].turn_s == TURN_NONE) {
+            /* A party that had no turn was told the start, so the earliest turn suits it best. */
+            out[i].turn_s = turns_give(&turns, all[i].seats, 0, late_s, false);
+        } else {
+            out[i].turn_s = find_least_crowded(turns, all[i].seats, late_s);
+        }
         if (out[i].turn_s != TURN_NONE) {
             turns_take(&turns, out[i].turn_s, all[i].seats);
         }

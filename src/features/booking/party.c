@@ -12,6 +12,7 @@
 #include "core/store/records/retired.h"
 #include "features/booking/collect.h"
 #include "features/booking/places.h"
+#include "lib/db/columns.h"
 
 enum { BITS_MAX = PARTY_BOOKED_MAX + NAMED_MAX };
 
@@ -27,9 +28,10 @@ static const char enumeration_comma[] = "\xe3\x80\x81";
 void party_append_name(char *names, size_t size, const char *name, size_t len)
 {
     size_t used = strlen(names);
-    const char *comma = used == 0                               ? ""
-                        : (unsigned char)names[used - 1] < 0x80 ? ", "
-                                                                : enumeration_comma;
+    const char *comma = "";
+    if (used > 0) {
+        comma = (unsigned char)names[used - 1] < 0x80 ? ", " : enumeration_comma;
+    }
     if (len > 0) {
         (void)snprintf(names + used, size - used, "%s%.*s", comma, (int)len, name);
     }
@@ -43,7 +45,8 @@ size_t party_split_name(const char *names, const char **next)
         len++;
     }
     const char *end = names + len;
-    *next = *end == '\0' ? end : end + strlen(*end == ',' ? ", " : enumeration_comma);
+    const char *comma = *end == ',' ? ", " : enumeration_comma;
+    *next = *end == '\0' ? end : end + strlen(comma);
     return len;
 }
 
@@ -131,23 +134,30 @@ static void read_unsent(struct store *store, const char *ticket, struct party *p
     }
 }
 
+#define PARTY_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(PARTY_COLUMN_PROGRAMME, "programme")                                                     \
+    NEXT(PARTY_COLUMN_SEATS, "seats")                                                              \
+    NEXT(PARTY_COLUMN_CAME, "came")                                                                \
+    NEXT(PARTY_COLUMN_CAME_WHICH, "came_which")                                                    \
+    NEXT(PARTY_COLUMN_STATE, "state")
+enum { COLUMNS_NUMBERED(PARTY_COLUMNS) };
+
 void party_read(struct store *store, const struct hub_keys *keys, const char *ticket,
                 struct party *out)
 {
     struct arena arena = {0};
     *out = (struct party){0};
-    struct query *query = db_query(store->db,
-                                   "SELECT programme, seats, came, came_which, state"
-                                   " FROM booking WHERE ticket = ?1",
-                                   "s", ticket);
+    struct query *query =
+        db_query(store->db, "SELECT " COLUMNS_SQL(PARTY_COLUMNS) " FROM booking WHERE ticket = ?1",
+                 "s", ticket);
     if (!query_next(query)) {
         return;
     }
-    const char *programme = arena_strdup(&arena, query_text(query, 0));
-    bool is_in = booking_state_parse(query_text(query, 4)) == BOOKING_CHECKED_IN;
-    struct party party = {.seats = (int32_t)query_int(query, 1),
-                          .came = is_in ? (int32_t)query_int(query, 2) : 0,
-                          .which = is_in ? query_int(query, 3) : 0};
+    const char *programme = arena_strdup(&arena, query_text(query, PARTY_COLUMN_PROGRAMME));
+    bool is_in = booking_state_parse(query_text(query, PARTY_COLUMN_STATE)) == BOOKING_CHECKED_IN;
+    struct party party = {.seats = (int32_t)query_int(query, PARTY_COLUMN_SEATS),
+                          .came = is_in ? (int32_t)query_int(query, PARTY_COLUMN_CAME) : 0,
+                          .which = is_in ? query_int(query, PARTY_COLUMN_CAME_WHICH) : 0};
     query_end(query);
     const struct series *series = retired_find_bookable(store, programme, &arena);
     if (series != NULL && series->is_collected) {

@@ -23,10 +23,13 @@ static bool has_names(const struct party *party)
 static int64_t find_which(const struct party *party)
 {
     bool have_all_come = party->came == party_count_bits(party->named);
-    return !has_names(party)                               ? 0
-           : have_all_come                                 ? party->named
-           : (party->which & party->named) == party->which ? party->which
-                                                           : 0;
+    if (!has_names(party)) {
+        return 0;
+    }
+    if (have_all_come) {
+        return party->named;
+    }
+    return (party->which & party->named) == party->which ? party->which : 0;
 }
 
 static struct children list_children(const struct party *party, struct arena *arena)
@@ -78,10 +81,13 @@ const char *party_describe(const struct party *party, enum lang lang, struct are
         return text_get(lang, MSG_PARTY_UNCONFIRMED);
     }
     if (list.which == 0) {
-        return list.n > 0                    ? text_fmt(arena, lang, MSG_PARTY_CAME_UNNAMED, came)
-               : party->came >= party->seats ? text_get(lang, MSG_PARTY_ALL)
-                                             : text_fmt(arena, lang, MSG_PARTY_CAME_OF, came,
-                                                        text_number(arena, party->seats));
+        if (list.n > 0) {
+            return text_fmt(arena, lang, MSG_PARTY_CAME_UNNAMED, came);
+        }
+        if (party->came >= party->seats) {
+            return text_get(lang, MSG_PARTY_ALL);
+        }
+        return text_fmt(arena, lang, MSG_PARTY_CAME_OF, came, text_number(arena, party->seats));
     }
     const char *present = join_names(list, list.which, lang, arena);
     return list.which == party->named ? text_fmt(arena, lang, MSG_PARTY_CAME, present)
@@ -136,7 +142,9 @@ size_t party_list_answers(const struct party *party, enum lang lang, struct aren
 {
     struct children list = list_children(party, arena);
     *out = arena_array(arena, 2 * list.n + (size_t)party->seats + 1, sizeof **out);
-    return !party_is_asked(party) ? 0
-           : list.n > 0           ? list_names(party, list, lang, arena, *out)
-                                  : list_numbers(party, lang, arena, *out);
+    if (!party_is_asked(party)) {
+        return 0;
+    }
+    return list.n > 0 ? list_names(party, list, lang, arena, *out)
+                      : list_numbers(party, lang, arena, *out);
 }

@@ -11,25 +11,49 @@
 #include "features/booking/by_phone.h"
 #include "features/booking/new_turns.h"
 #include "features/booking/places.h"
+#include "lib/db/columns.h"
 
 /* ---- reading ---- */
 
+#define PROMISE_COLUMNS(FIRST, NEXT)                                                               \
+    FIRST(PROMISE_COLUMN_TICKET, "b.ticket")                                                       \
+    NEXT(PROMISE_COLUMN_PROGRAMME, "b.programme")                                                  \
+    NEXT(PROMISE_COLUMN_SESSION, "b.session")                                                      \
+    NEXT(PROMISE_COLUMN_PLACE, "coalesce(p.place, '')")                                            \
+    NEXT(PROMISE_COLUMN_STARTS_AT, "b.starts_at")                                                  \
+    NEXT(PROMISE_COLUMN_ENDS_AT, "b.ends_at")                                                      \
+    NEXT(PROMISE_COLUMN_SEATS, "b.seats")                                                          \
+    NEXT(PROMISE_COLUMN_TURN_S, "b.turn_s")                                                        \
+    NEXT(PROMISE_COLUMN_FURTHER_SLOTS, "(SELECT count(*) FROM booking_slot x WHERE x.op = b.op)")  \
+    NEXT(PROMISE_COLUMN_CAPACITY, "coalesce(s.capacity, 0)")                                       \
+    NEXT(PROMISE_COLUMN_HUB_LEFT, "coalesce(h.granted - h.returned - h.drawn, 0)")                 \
+    NEXT(PROMISE_COLUMN_IS_OFF, "CASE WHEN " BOOKING_IS_OFF " THEN 1 ELSE 0 END")                  \
+    NEXT(PROMISE_COLUMN_STATE,                                                                     \
+         "CASE WHEN b.state <> 'cancelled' THEN b.state WHEN " BOOKING_HAS_WAITED                  \
+         "  THEN 'waiting' ELSE 'booked' END")                                                     \
+    NEXT(PROMISE_COLUMN_IS_BY_PHONE,                                                               \
+         "CASE WHEN s.waiting_parties > 0 AND " BY_PHONE_SQL " THEN 1 ELSE 0 END")
+enum { COLUMNS_NUMBERED(PROMISE_COLUMNS) };
+#define SELECT_PROMISES "SELECT " COLUMNS_SQL(PROMISE_COLUMNS)
+
 static struct promise read_promise(struct query *query, struct arena *arena)
 {
-    struct promise promise = {.ticket = arena_strdup(arena, query_text(query, 0)),
-                              .programme = arena_strdup(arena, query_text(query, 1)),
-                              .session = arena_strdup(arena, query_text(query, 2)),
-                              .place = arena_strdup(arena, query_text(query, 3)),
-                              .starts_at = query_int(query, 4),
-                              .ends_at = query_int(query, 5),
-                              .seats = (int32_t)query_int(query, 6),
-                              .turn_s = (int32_t)query_int(query, 7),
-                              .slots = 1 + (int32_t)query_int(query, 8),
-                              .capacity = (int32_t)query_int(query, 9),
-                              .hub_left = (int32_t)query_int(query, 10),
-                              .is_off = query_int(query, 11) != 0,
-                              .is_by_phone = query_int(query, 13) != 0};
-    promise.state = (enum booking_state)booking_state_parse(query_text(query, 12));
+    struct promise promise = {
+        .ticket = arena_strdup(arena, query_text(query, PROMISE_COLUMN_TICKET)),
+        .programme = arena_strdup(arena, query_text(query, PROMISE_COLUMN_PROGRAMME)),
+        .session = arena_strdup(arena, query_text(query, PROMISE_COLUMN_SESSION)),
+        .place = arena_strdup(arena, query_text(query, PROMISE_COLUMN_PLACE)),
+        .starts_at = query_int(query, PROMISE_COLUMN_STARTS_AT),
+        .ends_at = query_int(query, PROMISE_COLUMN_ENDS_AT),
+        .seats = (int32_t)query_int(query, PROMISE_COLUMN_SEATS),
+        .turn_s = (int32_t)query_int(query, PROMISE_COLUMN_TURN_S),
+        .slots = 1 + (int32_t)query_int(query, PROMISE_COLUMN_FURTHER_SLOTS),
+        .capacity = (int32_t)query_int(query, PROMISE_COLUMN_CAPACITY),
+        .hub_left = (int32_t)query_int(query, PROMISE_COLUMN_HUB_LEFT),
+        .is_off = query_int(query, PROMISE_COLUMN_IS_OFF) != 0,
+        .is_by_phone = query_int(query, PROMISE_COLUMN_IS_BY_PHONE) != 0};
+    promise.state =
+        (enum booking_state)booking_state_parse(query_text(query, PROMISE_COLUMN_STATE));
     return promise;
 }
 
@@ -86,21 +110,14 @@ struct promises promise_read(struct store *store, instant now, struct arena *are
     /* The || keeps SQLite from reading all bookings in the order of their sessions. */
     struct query *query = db_query(
         store->db,
-        "SELECT b.ticket, b.programme, b.session, coalesce(p.place, ''), b.starts_at, b.ends_at,"
-        " b.seats, b.turn_s, (SELECT count(*) FROM booking_slot x WHERE x.op = b.op),"
-        " coalesce(s.capacity, 0), coalesce(h.granted - h.returned - h.drawn, 0),"
-        " CASE WHEN " BOOKING_IS_OFF " THEN 1 ELSE 0 END,"
-        " CASE WHEN b.state <> 'cancelled' THEN b.state WHEN " BOOKING_HAS_WAITED
-        "  THEN 'waiting' ELSE 'booked' END,"
-        " CASE WHEN s.waiting_parties > 0 AND " BY_PHONE_SQL " THEN 1 ELSE 0 END"
-        " FROM booking b LEFT JOIN session s ON s.id = b.session"
-        " LEFT JOIN op o ON s.waiting_parties > 0 AND o.n = b.op"
-        " LEFT JOIN session_place p ON p.session = b.session"
-        " LEFT JOIN pool h ON h.session = b.session AND h.owner = 'hub'"
-        " WHERE b.ends_at > ?1 AND (" BOOKING_IS_CURRENT "  OR " BOOKING_WAS_CALLED_OFF
-        " AND NOT EXISTS (SELECT 1 FROM staff_item i"
-        "   WHERE i.kind = '" ITEM_GIVEN_AWAY "' AND i.ref = b.ticket))"
-        " ORDER BY b.session || '', b.op",
+        SELECT_PROMISES " FROM booking b LEFT JOIN session s ON s.id = b.session"
+                        " LEFT JOIN op o ON s.waiting_parties > 0 AND o.n = b.op"
+                        " LEFT JOIN session_place p ON p.session = b.session"
+                        " LEFT JOIN pool h ON h.session = b.session AND h.owner = 'hub'"
+                        " WHERE b.ends_at > ?1 AND (" BOOKING_IS_CURRENT
+                        "  OR " BOOKING_WAS_CALLED_OFF " AND NOT EXISTS (SELECT 1 FROM staff_item i"
+                        "   WHERE i.kind = '" ITEM_GIVEN_AWAY "' AND i.ref = b.ticket))"
+                        " ORDER BY b.session || '', b.op",
         "i", now);
     while (promises.n < max && query_next(query)) {
         all[promises.n++] = read_promise(query, arena);
@@ -248,10 +265,13 @@ static void mark_promoted(const struct promises *promises, struct promise_fate *
                 capacity != promise->capacity || fates[i].starts_at != promise->starts_at ||
                 fates[i].ends_at != promise->ends_at ||
                 (promise->starts_at > now && fates[i].phone_share != promise->phone_share);
-            room.pool_left = is_of_room(promise)
-                                 ? capacity - count_taken(promises, fates, i, promises->n)
-                             : has_changed ? promise->hub_left + capacity - promise->capacity
-                                           : 0;
+            if (is_of_room(promise)) {
+                room.pool_left = capacity - count_taken(promises, fates, i, promises->n);
+            } else if (has_changed) {
+                room.pool_left = promise->hub_left + capacity - promise->capacity;
+            } else {
+                room.pool_left = 0;
+            }
             room.phone_left = fates[i].phone_share - count_phone_seats(promises, fates, session);
         }
         room.is_by_phone = promise->is_by_phone;
@@ -279,9 +299,11 @@ const struct promise_fate *promise_decide(const struct promises *promises,
     mark_promoted(promises, fates, now);
     const struct new_turn *turns = new_turns_decide(promises, fates, catalogue, now, arena);
     for (size_t i = 0; i < promises->n; i++) {
-        fates[i].turn_s = turns[i].turn_s != TURN_NONE ? turns[i].turn_s
-                          : fates[i].loses_turn        ? TURN_NONE
-                                                       : promises->all[i].turn_s;
+        if (turns[i].turn_s != TURN_NONE) {
+            fates[i].turn_s = turns[i].turn_s;
+        } else {
+            fates[i].turn_s = fates[i].loses_turn ? TURN_NONE : promises->all[i].turn_s;
+        }
         fates[i].loses_turn |= turns[i].turn_s != TURN_NONE; /* also by getting a first one */
     }
     return fates;
@@ -291,29 +313,37 @@ static struct ticket_terms make_terms(const struct promise *promise, instant sta
                                       instant ends_at, int32_t turn_s, bool has_turns)
 {
     bool is_waiting = promise->state == BOOKING_WAITING, has_turn = turn_s >= 0 && !is_waiting;
+    instant comes_at = starts_at;
+    if (has_turn) {
+        comes_at = starts_at + turn_s;
+    } else if (has_turns) {
+        comes_at = 0;
+    }
     return (struct ticket_terms){.state = is_waiting ? TERMS_WAITING : TERMS_PLACE,
                                  .starts_at = starts_at,
                                  .ends_at = ends_at,
-                                 .comes_at = has_turn    ? starts_at + turn_s
-                                             : has_turns ? 0
-                                                         : starts_at,
+                                 .comes_at = comes_at,
                                  .has_turns = has_turn || has_turns};
 }
 
 enum promise_news promise_find_news(const struct promise *promise, const struct promise_fate *fate)
 {
-    if (fate->is_off || promise->is_off) {
-        return !promise->is_off ? PROMISE_CALLED_OFF
-               : fate->is_off   ? PROMISE_KEPT
-                                : PROMISE_RESTORED;
+    if (promise->is_off) {
+        return fate->is_off ? PROMISE_KEPT : PROMISE_RESTORED;
+    }
+    if (fate->is_off) {
+        return PROMISE_CALLED_OFF;
     }
     struct ticket_terms was = make_terms(promise, promise->starts_at, promise->ends_at,
                                          promise->turn_s, promise->has_turns);
     struct ticket_terms is =
         make_terms(promise, fate->starts_at, fate->ends_at, fate->turn_s, fate->has_turns);
     bool is_moved = terms_find_news(&was, &is) != 0;
-    return fate->is_promoted    ? PROMISE_PROMOTED
-           : is_moved           ? PROMISE_MOVED
-           : fate->is_relocated ? PROMISE_RELOCATED
-                                : PROMISE_KEPT;
+    if (fate->is_promoted) {
+        return PROMISE_PROMOTED;
+    }
+    if (is_moved) {
+        return PROMISE_MOVED;
+    }
+    return fate->is_relocated ? PROMISE_RELOCATED : PROMISE_KEPT;
 }

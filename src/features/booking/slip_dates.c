@@ -4,6 +4,19 @@
 #include "core/domain/booking_sql.h"
 #include "core/store/internal.h"
 #include "core/store/records/query.h"
+#include "lib/db/columns.h"
+
+#define DATE_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(DATE_COLUMN_TICKET, "b.ticket")                                                          \
+    NEXT(DATE_COLUMN_SESSION, "b.session")                                                         \
+    NEXT(DATE_COLUMN_STATE, BOOKING_SHOWN_WORD)                                                    \
+    NEXT(DATE_COLUMN_STARTS_AT, "b.starts_at")                                                     \
+    NEXT(DATE_COLUMN_ENDS_AT, "b.ends_at")                                                         \
+    NEXT(DATE_COLUMN_TURN_AT, "CASE WHEN b.turn_s >= 0 THEN b.starts_at + b.turn_s ELSE 0 END")    \
+    NEXT(DATE_COLUMN_CHANGED_AT, "o.judged_at")                                                    \
+    NEXT(DATE_COLUMN_CHANGED_BY, "coalesce(o.body ->> 'helper', o.body ->> 'by', '')")
+enum { COLUMNS_NUMBERED(DATE_COLUMNS) };
+#define SELECT_DATES "SELECT " COLUMNS_SQL(DATE_COLUMNS)
 
 size_t slip_dates_list(struct store *store, const char *ticket, instant now, struct arena *arena,
                        struct desk_date out[BOOKING_DATES_MAX])
@@ -11,23 +24,23 @@ size_t slip_dates_list(struct store *store, const char *ticket, instant now, str
     size_t n = 0;
     struct query *query = db_query(
         store->db,
-        "SELECT b.ticket, b.session, " BOOKING_SHOWN_WORD ", b.starts_at, b.ends_at,"
-        " CASE WHEN b.turn_s >= 0 THEN b.starts_at + b.turn_s ELSE 0 END, o.judged_at,"
-        " coalesce(o.body ->> 'helper', o.body ->> 'by', '') FROM booking b LEFT JOIN op o"
+        SELECT_DATES
+        " FROM booking b LEFT JOIN op o"
         " ON o.n = (SELECT max(e.turn) FROM ticket_event e WHERE e.ticket = b.ticket) / 1024"
         " WHERE b.state <> 'refused' AND b.op IN " SLIP_OPS_SQL
         " ORDER BY b.starts_at, b.op LIMIT ?2",
         "si", ticket, (int64_t)BOOKING_DATES_MAX);
     while (query_next(query)) {
         out[n++] = (struct desk_date){
-            .ticket = arena_strdup(arena, query_text(query, 0)),
-            .session = arena_strdup(arena, query_text(query, 1)),
-            .status = booking_status_at(query_text(query, 2), false, query_int(query, 4), now),
-            .starts_at = query_int(query, 3),
-            .ends_at = query_int(query, 4),
-            .turn_at = query_int(query, 5),
-            .changed_at = query_int(query, 6),
-            .is_changed_by_staff = query_text(query, 7)[0] != '\0'};
+            .ticket = arena_strdup(arena, query_text(query, DATE_COLUMN_TICKET)),
+            .session = arena_strdup(arena, query_text(query, DATE_COLUMN_SESSION)),
+            .status = booking_status_at(query_text(query, DATE_COLUMN_STATE), false,
+                                        query_int(query, DATE_COLUMN_ENDS_AT), now),
+            .starts_at = query_int(query, DATE_COLUMN_STARTS_AT),
+            .ends_at = query_int(query, DATE_COLUMN_ENDS_AT),
+            .turn_at = query_int(query, DATE_COLUMN_TURN_AT),
+            .changed_at = query_int(query, DATE_COLUMN_CHANGED_AT),
+            .is_changed_by_staff = query_text(query, DATE_COLUMN_CHANGED_BY)[0] != '\0'};
     }
     return n;
 }

@@ -141,6 +141,14 @@ static bool ask_is_shut(struct ledger_call *call)
     return str_equal(ledger_field(call, field), "shut");
 }
 
+static const char *choose_faulty_field(const char *last, const char *ends)
+{
+    if (last[0] != '\0') {
+        return "last";
+    }
+    return ends[0] != '\0' ? "ends" : "first";
+}
+
 /* `changed` is NULL for a new closure. */
 static void show_other(struct ledger_call *call, const struct notice *changed)
 {
@@ -175,11 +183,7 @@ static void show_other(struct ledger_call *call, const struct notice *changed)
             until = read_moment(last[0] != '\0' ? last : first, ends, DAY_S);
     const char *problem = ledger_form_is_good(call) ? closures_check_time(call, from, until) : NULL;
     if (problem != NULL) {
-        ledger_field_error(call,
-                           last[0] != '\0'   ? "last"
-                           : ends[0] != '\0' ? "ends"
-                                             : "first",
-                           problem);
+        ledger_field_error(call, choose_faulty_field(last, ends), problem);
     }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                            .id = "closure.next",
@@ -216,7 +220,11 @@ static bool show(struct ledger_call *call)
         return false;
     }
     ledger_title(call, LT(call, MSG_CLOSURE_TITLE), LT(call, MSG_CLOSURE_LINE));
-    call->page.up = page[0] != '\0' ? "closures" : call->is_browser ? "rota" : "";
+    if (page[0] != '\0') {
+        call->page.up = "closures";
+    } else {
+        call->page.up = call->is_browser ? "rota" : "";
+    }
     if (call->keys == NULL) {
         ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CLOSURE_OFFLINE), NULL);
     } else if (page[0] == '\0') {

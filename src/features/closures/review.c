@@ -22,11 +22,16 @@ enum { SENTENCE_MOST = 60, OPEN_MOST = 24, ROWS_MAX = 40, DATES_MAX = 6 };
 
 const char *closures_check_time(const struct ledger_call *call, instant from, instant until)
 {
-    return until <= from        ? LT(call, MSG_CLOSURE_BACKWARDS)
-           : until <= call->now ? LT(call, MSG_CLOSURE_OVER)
-           : day_of_instant(until) > day_of_instant(call->now) + CLOSURE_DAYS_MAX
-               ? LT(call, MSG_CLOSURE_TOO_FAR)
-               : NULL;
+    if (until <= from) {
+        return LT(call, MSG_CLOSURE_BACKWARDS);
+    }
+    if (until <= call->now) {
+        return LT(call, MSG_CLOSURE_OVER);
+    }
+    if (day_of_instant(until) > day_of_instant(call->now) + CLOSURE_DAYS_MAX) {
+        return LT(call, MSG_CLOSURE_TOO_FAR);
+    }
+    return NULL;
 }
 
 const char *closures_name_button(const struct ledger_call *call, enum msg label)
@@ -312,12 +317,14 @@ static void put_warnings(struct ledger_call *call, const struct station *station
     struct reach_ways ways;
     reach_find_ways(call->store, station->id, &ways);
     bool reaches = ways.is_always || reach_takes_phone(&ways, station->night_phone);
-    if (!reaches || !ways.can_call) {
-        ledger_note(call, OUTLINE_CAUTION,
-                    LT(call, reaches                          ? MSG_CLOSURE_NO_CALLS
-                             : ways.can_call || ways.can_text ? MSG_CLOSURE_NO_NUMBER
-                                                              : MSG_CLOSURE_NO_CHANNEL),
-                    NULL);
+    if (!reaches) {
+        enum msg lack =
+            ways.can_call || ways.can_text ? MSG_CLOSURE_NO_NUMBER : MSG_CLOSURE_NO_CHANNEL;
+        ledger_note(call, OUTLINE_CAUTION, LT(call, lack), NULL);
+        return;
+    }
+    if (!ways.can_call) {
+        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CLOSURE_NO_CALLS), NULL);
         return;
     }
     ledger_note(call, OUTLINE_INFO,

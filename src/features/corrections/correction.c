@@ -49,9 +49,12 @@ static struct entry find_entry(struct store *store, enum op_kind kind, const cha
 
 static struct entry entry_of_correction(struct application *a)
 {
-    enum op_kind kind = a->kind == OP_CHECK_IN_UNDO   ? OP_CHECK_IN
-                        : a->kind == OP_HAND_OUT_UNDO ? OP_HAND_OUT
-                                                      : OP_PRESENT;
+    enum op_kind kind = OP_PRESENT;
+    if (a->kind == OP_CHECK_IN_UNDO) {
+        kind = OP_CHECK_IN;
+    } else if (a->kind == OP_HAND_OUT_UNDO) {
+        kind = OP_HAND_OUT;
+    }
     return find_entry(a->store, kind, a->body.ticket, &a->body.op);
 }
 
