@@ -3,6 +3,7 @@
 #include "core/store/internal.h"
 #include "features/care/standing.h"
 #include "features/residents/merged.h"
+#include "lib/db/columns.h"
 
 static bool has_alert(struct application *a, const char *person)
 {
@@ -24,22 +25,29 @@ void care_merge_vet(struct application *a)
     }
 }
 
+#define FILE_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(FILE_COLUMN_STEWARD, "steward")                                                          \
+    NEXT(FILE_COLUMN_IS_CARRIED, "is_carried")                                                     \
+    NEXT(FILE_COLUMN_SEALED, "sealed")                                                             \
+    NEXT(FILE_COLUMN_OPENED_AT, "opened_at")                                                       \
+    NEXT(FILE_COLUMN_SIGNED_AT, "signed_at")                                                       \
+    NEXT(FILE_COLUMN_CLOSED_AT, "closed_at")
+enum { COLUMNS_NUMBERED(FILE_COLUMNS) };
+
 /* The duplicate is no resident any more, so care_file_find cannot read its file. */
 static bool read_file(struct db *db, const char *person, struct care_file *out)
 {
-    struct query *query = db_query(db,
-                                   "SELECT steward, is_carried, sealed, opened_at, signed_at,"
-                                   " closed_at FROM care_file WHERE person = ?1",
-                                   "s", person);
+    struct query *query = db_query(
+        db, "SELECT " COLUMNS_SQL(FILE_COLUMNS) " FROM care_file WHERE person = ?1", "s", person);
     if (!query_next(query)) {
         return false;
     }
-    *out = (struct care_file){.is_carried = query_int(query, 1) != 0,
-                              .sealed = query_int(query, 2),
-                              .opened_at = query_int(query, 3),
-                              .signed_at = query_int(query, 4),
-                              .closed_at = query_int(query, 5)};
-    str_copy(out->steward, sizeof out->steward, query_text(query, 0));
+    *out = (struct care_file){.is_carried = query_int(query, FILE_COLUMN_IS_CARRIED) != 0,
+                              .sealed = query_int(query, FILE_COLUMN_SEALED),
+                              .opened_at = query_int(query, FILE_COLUMN_OPENED_AT),
+                              .signed_at = query_int(query, FILE_COLUMN_SIGNED_AT),
+                              .closed_at = query_int(query, FILE_COLUMN_CLOSED_AT)};
+    str_copy(out->steward, sizeof out->steward, query_text(query, FILE_COLUMN_STEWARD));
     query_end(query);
     return true;
 }

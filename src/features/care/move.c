@@ -3,12 +3,36 @@
 
 #include "base/str.h"
 #include "core/store/internal.h"
+#include "lib/db/columns.h"
 
 const char *const care_move_whys[CARE_MOVE_WHYS] = {"elsewhere", "unreached", "other"};
 
-#define MOVES                                                                                      \
-    "SELECT op, person, origin, station, estate, consent, member, why, state, asked_at,"           \
-    " answered_at FROM care_move"
+#define MOVE_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(MOVE_COLUMN_OP, "op")                                                                    \
+    NEXT(MOVE_COLUMN_PERSON, "person")                                                             \
+    NEXT(MOVE_COLUMN_ORIGIN, "origin")                                                             \
+    NEXT(MOVE_COLUMN_STATION, "station")                                                           \
+    NEXT(MOVE_COLUMN_ESTATE, "estate")                                                             \
+    NEXT(MOVE_COLUMN_CONSENT, "consent")                                                           \
+    NEXT(MOVE_COLUMN_MEMBER, "member")                                                             \
+    NEXT(MOVE_COLUMN_WHY, "why")                                                                   \
+    NEXT(MOVE_COLUMN_STATE, "state")                                                               \
+    NEXT(MOVE_COLUMN_ASKED_AT, "asked_at")                                                         \
+    NEXT(MOVE_COLUMN_ANSWERED_AT, "answered_at")
+enum { COLUMNS_NUMBERED(MOVE_COLUMNS) };
+
+#define MOVES "SELECT " COLUMNS_SQL(MOVE_COLUMNS) " FROM care_move"
+
+static enum care_move_state parse_state(const char *word)
+{
+    if (str_equal(word, "waiting")) {
+        return MOVE_WAITING;
+    }
+    if (str_equal(word, "declined")) {
+        return MOVE_DECLINED;
+    }
+    return str_equal(word, "accepted") ? MOVE_ACCEPTED : MOVE_ENDED;
+}
 
 static bool read_next(struct query *query, const struct catalogue *catalogue, struct care_move *out)
 {
@@ -16,23 +40,21 @@ static bool read_next(struct query *query, const struct catalogue *catalogue, st
     if (!query_next(query)) {
         return false;
     }
-    const char *state = query_text(query, 8);
-    const struct estate *estate = catalogue_find_estate(catalogue, query_text(query, 4));
-    out->op = query_int(query, 0);
-    str_copy(out->person, sizeof out->person, query_text(query, 1));
-    str_copy(out->origin, sizeof out->origin, query_text(query, 2));
-    str_copy(out->station, sizeof out->station, query_text(query, 3));
-    str_copy(out->estate, sizeof out->estate, query_text(query, 4));
+    const char *state = query_text(query, MOVE_COLUMN_STATE);
+    const struct estate *estate =
+        catalogue_find_estate(catalogue, query_text(query, MOVE_COLUMN_ESTATE));
+    out->op = query_int(query, MOVE_COLUMN_OP);
+    str_copy(out->person, sizeof out->person, query_text(query, MOVE_COLUMN_PERSON));
+    str_copy(out->origin, sizeof out->origin, query_text(query, MOVE_COLUMN_ORIGIN));
+    str_copy(out->station, sizeof out->station, query_text(query, MOVE_COLUMN_STATION));
+    str_copy(out->estate, sizeof out->estate, query_text(query, MOVE_COLUMN_ESTATE));
     str_copy(out->grid, sizeof out->grid, estate != NULL ? estate->grid : "");
-    str_copy(out->consent, sizeof out->consent, query_text(query, 5));
-    str_copy(out->member, sizeof out->member, query_text(query, 6));
-    str_copy(out->why, sizeof out->why, query_text(query, 7));
-    out->state = str_equal(state, "waiting")    ? MOVE_WAITING
-                 : str_equal(state, "declined") ? MOVE_DECLINED
-                 : str_equal(state, "accepted") ? MOVE_ACCEPTED
-                                                : MOVE_ENDED;
-    out->asked_at = query_int(query, 9);
-    out->answered_at = query_int(query, 10);
+    str_copy(out->consent, sizeof out->consent, query_text(query, MOVE_COLUMN_CONSENT));
+    str_copy(out->member, sizeof out->member, query_text(query, MOVE_COLUMN_MEMBER));
+    str_copy(out->why, sizeof out->why, query_text(query, MOVE_COLUMN_WHY));
+    out->state = parse_state(state);
+    out->asked_at = query_int(query, MOVE_COLUMN_ASKED_AT);
+    out->answered_at = query_int(query, MOVE_COLUMN_ANSWERED_AT);
     return true;
 }
 

@@ -32,6 +32,11 @@ static size_t list_items(struct ledger_call *call, struct item **out)
     return n;
 }
 
+static const char *say_wait(struct ledger_call *call, int32_t days)
+{
+    return days > 0 ? LF(call, MSG_MOVE_WAITED, LN(call, days)) : LT(call, MSG_MOVE_WAITING);
+}
+
 static void put_item(struct ledger_call *call, const struct item *item)
 {
     const struct care_move *move = item->move;
@@ -47,9 +52,7 @@ static void put_item(struct ledger_call *call, const struct item *item)
                    .label = arena_strdup(call->arena, row_text(sealed, "name")),
                    .line = care_join(call, station,
                                      item->file.is_carried ? LT(call, MSG_CARE_CARRIED) : ""),
-                   .tag = is_declined ? LT(call, MSG_MOVE_DECLINED)
-                          : days > 0  ? LF(call, MSG_MOVE_WAITED, LN(call, days))
-                                      : LT(call, MSG_MOVE_WAITING),
+                   .tag = is_declined ? LT(call, MSG_MOVE_DECLINED) : say_wait(call, days),
                    .tone = is_declined || care_move_is_late(move, call->now) ? OUTLINE_CAUTION
                                                                              : OUTLINE_INFO,
                    .go = LP(call, "moves/%s/%s", item->is_incoming ? "in" : "out", move->person),

@@ -102,13 +102,15 @@ static enum reason check_end(struct application *a)
         return REASON_MOVE_SETTLED;
     }
     if (why[0] == '\0') {
-        return !care_right_holds(a, &file) ? REASON_NO_RIGHT
-               : care_move_is_open(&move)  ? REASON_NONE
-                                           : REASON_MOVE_SETTLED;
+        if (!care_right_holds(a, &file)) {
+            return REASON_NO_RIGHT;
+        }
+        return care_move_is_open(&move) ? REASON_NONE : REASON_MOVE_SETTLED;
     }
-    return !people_right_holds(a, move.station, move.grid) ? REASON_NO_RIGHT
-           : move.state == MOVE_WAITING                    ? REASON_NONE
-                                                           : REASON_MOVE_SETTLED;
+    if (!people_right_holds(a, move.station, move.grid)) {
+        return REASON_NO_RIGHT;
+    }
+    return move.state == MOVE_WAITING ? REASON_NONE : REASON_MOVE_SETTLED;
 }
 
 void care_move_decide_end(struct application *a)
@@ -326,9 +328,10 @@ static enum reason check_other(struct application *a)
         !care_move_find(a->store, row_text(a->body.json, "person"), &move)) {
         return REASON_NONE;
     }
-    return move.state == MOVE_ACCEPTED               ? REASON_MOVE_GONE
-           : move.state == MOVE_WAITING && is_ending ? REASON_MOVE_WAITING
-                                                     : REASON_NONE;
+    if (move.state == MOVE_ACCEPTED) {
+        return REASON_MOVE_GONE;
+    }
+    return move.state == MOVE_WAITING && is_ending ? REASON_MOVE_WAITING : REASON_NONE;
 }
 
 void care_move_veto(struct application *a)

@@ -90,11 +90,14 @@ static void put_state(struct ledger_call *call, const struct care_move *move)
 {
     const char *station = name_station(call, move->station);
     const char *why = text_word(call->lang, "move_why", move->why);
-    bool is_waiting = move->state == MOVE_WAITING;
-    ledger_note(call, OUTLINE_CAUTION,
-                is_waiting ? LF(call, MSG_MOVE_WAITS_FOR, station)
-                           : LF(call, MSG_MOVE_DECLINED_BY, station, why != NULL ? why : ""),
-                LT(call, is_waiting ? MSG_MOVE_WAITS_LINE : MSG_MOVE_DECLINED_LINE));
+    if (move->state == MOVE_WAITING) {
+        ledger_note(call, OUTLINE_CAUTION, LF(call, MSG_MOVE_WAITS_FOR, station),
+                    LT(call, MSG_MOVE_WAITS_LINE));
+    } else {
+        ledger_note(call, OUTLINE_CAUTION,
+                    LF(call, MSG_MOVE_DECLINED_BY, station, why != NULL ? why : ""),
+                    LT(call, MSG_MOVE_DECLINED_LINE));
+    }
 }
 
 /* Each station has its own needs and abilities, so the file may not show the old station's. */

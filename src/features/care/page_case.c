@@ -48,9 +48,10 @@ static const char *advise(struct ledger_call *call, const struct care_case *one)
     if (one->details != NULL && is_unconfirmed(standing, standing->alert)) {
         return LT(call, MSG_CARE_UNCONFIRMED_ADVICE);
     }
-    return LT(call, one->details != NULL ? MSG_CARE_GO_AND_TELL
-                    : call->keys != NULL ? MSG_CARE_TAKE_FOR_DOOR
-                                         : MSG_CARE_ASK_STEWARD);
+    if (one->details != NULL) {
+        return LT(call, MSG_CARE_GO_AND_TELL);
+    }
+    return LT(call, call->keys != NULL ? MSG_CARE_TAKE_FOR_DOOR : MSG_CARE_ASK_STEWARD);
 }
 
 static const char *add_whereabouts(struct ledger_call *call, const struct care_case *one,
@@ -85,14 +86,17 @@ struct care_case_words care_describe_case(struct ledger_call *call, const struct
     words.causes = add_whereabouts(call, one, words.causes);
     const char *taker = ledger_member_name(call, standing->taker);
     words.advice = advise(call, one);
-    words.taking = standing->taken_until != 0 ? LF(call, MSG_CARE_TAKEN_UNTIL, taker,
-                                                   text_clock(call->arena, standing->taken_until))
-                   : standing->is_dropped     ? LF(call, MSG_CARE_DROPPED, taker)
-                                              : LT(call, MSG_CARE_UNTAKEN);
+    if (standing->taken_until != 0) {
+        bool is_taker = str_equal(standing->taker, call->member->id);
+        words.taking =
+            LF(call, MSG_CARE_TAKEN_UNTIL, taker, text_clock(call->arena, standing->taken_until));
+        words.take = LT(call, is_taker ? MSG_FOLLOW_STILL_GOING : MSG_ALARM_TAKE_INSTEAD);
+    } else {
+        words.taking =
+            standing->is_dropped ? LF(call, MSG_CARE_DROPPED, taker) : LT(call, MSG_CARE_UNTAKEN);
+        words.take = LT(call, MSG_ALARM_TAKE);
+    }
     words.state = care_join(call, words.causes, words.taking);
-    words.take = LT(call, standing->taken_until == 0                     ? MSG_ALARM_TAKE
-                          : str_equal(standing->taker, call->member->id) ? MSG_FOLLOW_STILL_GOING
-                                                                         : MSG_ALARM_TAKE_INSTEAD);
     return words;
 }
 

@@ -166,10 +166,13 @@ static const char *say_own(struct ledger_call *call, struct care_cases cases)
             first_at = at;
         }
     }
-    return !has_any ? NULL
-           : day_of_instant(first_at - 1) == day_of_instant(call->now)
-               ? LF(call, MSG_CARE_CALLS_TODAY, LN(call, n), text_clock(call->arena, first_at))
-               : LF(call, MSG_DAY_OFF_DUE_N, LN(call, n), say_time(call, first_at));
+    if (!has_any) {
+        return NULL;
+    }
+    if (day_of_instant(first_at - 1) == day_of_instant(call->now)) {
+        return LF(call, MSG_CARE_CALLS_TODAY, LN(call, n), text_clock(call->arena, first_at));
+    }
+    return LF(call, MSG_DAY_OFF_DUE_N, LN(call, n), say_time(call, first_at));
 }
 
 void care_day_off_remind(struct ledger_call *call, struct care_cases cases)
@@ -212,11 +215,24 @@ static void put_today(struct ledger_call *call, struct care_case *one)
     bool is_alert = one->standing.alert != CARE_CALM;
     bool is_due = care_due_by(&one->standing, CARE_BY_CALL)->day <= day_of_instant(call->now);
     const char *heir = one->owed[CARE_BY_CALL].member;
-    const char *passed = !is_due || !has_passed_on(call, one) ? ""
-                         : heir[0] != '\0'
-                             ? LF(call, MSG_CARE_PASSED_TO, ledger_member_name(call, heir))
-                             : LT(call, MSG_CARE_NO_STEWARD);
+    const char *passed = "";
+    if (is_due && has_passed_on(call, one)) {
+        passed = heir[0] != '\0' ? LF(call, MSG_CARE_PASSED_TO, ledger_member_name(call, heir))
+                                 : LT(call, MSG_CARE_NO_STEWARD);
+    }
     care_case_open(call, one);
+    const char *tag;
+    enum outline_tone tone;
+    if (is_alert) {
+        tag = care_alert_words(call, &one->standing);
+        tone = OUTLINE_WRONG;
+    } else if (is_due) {
+        tag = LT(call, MSG_CARE_TO_CALL);
+        tone = OUTLINE_CAUTION;
+    } else {
+        tag = care_result_words(call, latest->way, latest->result);
+        tone = OUTLINE_GOOD;
+    }
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_ROW,
                          .id = LP(call, "call.%d", (int)one->file.person.number),
@@ -226,12 +242,8 @@ static void put_today(struct ledger_call *call, struct care_case *one)
                                            care_join(call, one->address,
                                                      care_say_whereabouts(call, &one->standing)),
                                            passed),
-                         .tag = is_alert ? care_alert_words(call, &one->standing)
-                                : is_due ? LT(call, MSG_CARE_TO_CALL)
-                                         : care_result_words(call, latest->way, latest->result),
-                         .tone = is_alert ? OUTLINE_WRONG
-                                 : is_due ? OUTLINE_CAUTION
-                                          : OUTLINE_GOOD,
+                         .tag = tag,
+                         .tone = tone,
                          .go = LP(call, "%s/%s", care_path(call, "enter", one),
                                   one->standing.failed_on != 0 ? "visit" : "call"),
                          .is_personal = true});
@@ -276,11 +288,24 @@ static void put_callers(struct ledger_call *call, struct care_cases cases, bool 
     }
 }
 
+enum { TODAY, OWN, OTHER, UNLISTED };
+
+static int rank_case(const struct ledger_call *call, const struct care_case *one,
+                     const struct care_owed *next)
+{
+    if (is_of_today(call, one)) {
+        return TODAY;
+    }
+    if (next->due_at == 0 || !one->may) {
+        return UNLISTED;
+    }
+    return is_own(call, one, next) ? OWN : OTHER;
+}
+
 /* Returns one page of the listed residents, the member's own first. The log of a reading has no
  * room for more. */
 static struct care_cases cut_page(struct ledger_call *call, struct care_cases cases)
 {
-    enum { TODAY, OWN, OTHER, UNLISTED };
     const struct care_owed *next = list_next(call, cases, LISTED_DAYS, false);
     struct care_case *listed = arena_array(call->arena, cases.n + 1, sizeof *listed);
     const struct person **people = (const struct person **)arena_array(
@@ -289,11 +314,7 @@ static struct care_cases cut_page(struct ledger_call *call, struct care_cases ca
     for (int wanted = TODAY; wanted < UNLISTED; wanted++) {
         for (size_t i = 0; i < cases.n; i++) {
             const struct care_case *one = &cases.all[i];
-            int rank = is_of_today(call, one)             ? TODAY
-                       : next[i].due_at == 0 || !one->may ? UNLISTED
-                       : is_own(call, one, &next[i])      ? OWN
-                                                          : OTHER;
-            if (rank == wanted) {
+            if (rank_case(call, one, &next[i]) == wanted) {
                 people[n] = &one->file.person;
                 listed[n++] = *one;
             }

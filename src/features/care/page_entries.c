@@ -8,9 +8,23 @@
 #include "core/i18n/msg/neighbours.h"
 #include "core/pages/row.h"
 #include "core/store/internal.h"
+#include "lib/db/columns.h"
 
-#define ENTRY_COLUMNS                                                                              \
-    "SELECT id, op, day, way, result, member, back_on, at, undone, says, leaves_on FROM care_entry"
+#define ENTRY_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(ENTRY_COLUMN_ID, "id")                                                                   \
+    NEXT(ENTRY_COLUMN_OP, "op")                                                                    \
+    NEXT(ENTRY_COLUMN_DAY, "day")                                                                  \
+    NEXT(ENTRY_COLUMN_WAY, "way")                                                                  \
+    NEXT(ENTRY_COLUMN_RESULT, "result")                                                            \
+    NEXT(ENTRY_COLUMN_MEMBER, "member")                                                            \
+    NEXT(ENTRY_COLUMN_BACK_ON, "back_on")                                                          \
+    NEXT(ENTRY_COLUMN_AT, "at")                                                                    \
+    NEXT(ENTRY_COLUMN_UNDONE, "undone")                                                            \
+    NEXT(ENTRY_COLUMN_SAYS, "says")                                                                \
+    NEXT(ENTRY_COLUMN_LEAVES_ON, "leaves_on")
+enum { COLUMNS_NUMBERED(ENTRY_COLUMNS) };
+
+#define SELECT_ENTRIES "SELECT " COLUMNS_SQL(ENTRY_COLUMNS) " FROM care_entry"
 
 struct entry {
     const char *id, *by, *undone, *way, *label;
@@ -23,24 +37,27 @@ struct entry {
 static bool read_entry(struct ledger_call *call, const struct care_case *one, struct query *row,
                        struct entry *out)
 {
-    int way = care_way_parse(query_text(row, 3)), result = care_result_parse(query_text(row, 4));
-    if (way < 0 || result < 0 || !(one->may || str_equal(query_text(row, 5), call->member->id))) {
+    int way = care_way_parse(query_text(row, ENTRY_COLUMN_WAY)),
+        result = care_result_parse(query_text(row, ENTRY_COLUMN_RESULT));
+    if (way < 0 || result < 0 ||
+        !(one->may || str_equal(query_text(row, ENTRY_COLUMN_MEMBER), call->member->id))) {
         return false;
     }
-    const char *words =
-        care_say_report(call, (struct care_report){.way = (enum care_way)way,
-                                                   .result = (enum care_result)result,
-                                                   .says = care_says_parse(query_text(row, 9)),
-                                                   .trip = {(day_number)query_int(row, 10),
-                                                            (day_number)query_int(row, 6)}});
+    const char *words = care_say_report(
+        call, (struct care_report){.way = (enum care_way)way,
+                                   .result = (enum care_result)result,
+                                   .says = care_says_parse(query_text(row, ENTRY_COLUMN_SAYS)),
+                                   .trip = {(day_number)query_int(row, ENTRY_COLUMN_LEAVES_ON),
+                                            (day_number)query_int(row, ENTRY_COLUMN_BACK_ON)}});
     *out = (struct entry){
-        .id = arena_strdup(call->arena, query_text(row, 0)),
-        .by = arena_strdup(call->arena, query_text(row, 5)),
-        .undone = arena_strdup(call->arena, query_text(row, 8)),
-        .way = text_word(call->lang, "care_way", query_text(row, 3)),
-        .label = care_join(call, care_day_words(call, (day_number)query_int(row, 2)), words),
-        .op = query_int(row, 1),
-        .at = query_int(row, 7),
+        .id = arena_strdup(call->arena, query_text(row, ENTRY_COLUMN_ID)),
+        .by = arena_strdup(call->arena, query_text(row, ENTRY_COLUMN_MEMBER)),
+        .undone = arena_strdup(call->arena, query_text(row, ENTRY_COLUMN_UNDONE)),
+        .way = text_word(call->lang, "care_way", query_text(row, ENTRY_COLUMN_WAY)),
+        .label = care_join(call, care_day_words(call, (day_number)query_int(row, ENTRY_COLUMN_DAY)),
+                           words),
+        .op = query_int(row, ENTRY_COLUMN_OP),
+        .at = query_int(row, ENTRY_COLUMN_AT),
         .result = (enum care_result)result};
     return true;
 }
@@ -48,7 +65,7 @@ static bool read_entry(struct ledger_call *call, const struct care_case *one, st
 static bool find_entry(struct ledger_call *call, const struct care_case *one, const char *id,
                        struct entry *out)
 {
-    struct query *row = db_query(call->store->db, ENTRY_COLUMNS " WHERE id = ?1 AND person = ?2",
+    struct query *row = db_query(call->store->db, SELECT_ENTRIES " WHERE id = ?1 AND person = ?2",
                                  "ss", id, one->file.person.id);
     bool is_found = query_next(row) && read_entry(call, one, row, out);
     query_end(row);
@@ -141,8 +158,8 @@ void care_put_entries(struct ledger_call *call, const struct care_case *one, int
     int counted = 0, undone = 0;
     struct query *row =
         db_query(call->store->db,
-                 ENTRY_COLUMNS " WHERE person = ?1 AND (undone = '' OR ?3 <> 0)"
-                               " ORDER BY day DESC, at DESC, turn DESC LIMIT ?2",
+                 SELECT_ENTRIES " WHERE person = ?1 AND (undone = '' OR ?3 <> 0)"
+                                " ORDER BY day DESC, at DESC, turn DESC LIMIT ?2",
                  "sii", one->file.person.id, most, (int64_t)(with_notes && call->keys != NULL));
     while (query_next(row)) {
         if (!read_entry(call, one, row, &entry)) {

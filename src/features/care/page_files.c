@@ -18,10 +18,11 @@ static void put_columns(struct ledger_call *call, const struct care_case *one,
     for (size_t i = 0; i < one->standing.dues_len; i++) {
         names[i] = text_in(one->standing.dues[i].kind->name, call->lang);
     }
-    const char *steward = one->file.is_over ? ""
-                          : one->file.steward[0] != '\0'
-                              ? ledger_member_name(call, one->file.steward)
-                              : LT(call, MSG_CARE_NO_STEWARD);
+    const char *steward = "";
+    if (!one->file.is_over) {
+        steward = one->file.steward[0] != '\0' ? ledger_member_name(call, one->file.steward)
+                                               : LT(call, MSG_CARE_NO_STEWARD);
+    }
     care_table_add(call, one, row, (struct outline_part){.label = steward},
                    text_join(call->arena, call->lang, names, one->standing.dues_len));
     if (!one->file.is_over) {
@@ -76,10 +77,14 @@ static bool is_of_tab(const struct ledger_call *call, const struct care_case *on
                       const char *which)
 {
     const char *grid = call->args[2];
-    bool is_kept = str_equal(which, "mine")      ? care_is_mine(call, one)
-                   : str_equal(which, "without") ? one->file.steward[0] == '\0'
-                   : str_equal(which, "lost")    ? one->standing.lost[0] != '\0'
-                                                 : true;
+    bool is_kept = true;
+    if (str_equal(which, "mine")) {
+        is_kept = care_is_mine(call, one);
+    } else if (str_equal(which, "without")) {
+        is_kept = one->file.steward[0] == '\0';
+    } else if (str_equal(which, "lost")) {
+        is_kept = one->standing.lost[0] != '\0';
+    }
     return one->may && is_kept && (grid[0] == '\0' || str_equal(grid, one->file.person.grid));
 }
 

@@ -13,11 +13,14 @@
 
 unsigned care_pick_follow_ups(const struct ledger_call *call, const struct care_case *one)
 {
-    return care_is_mine(call, one) ||
-                   (one->may && (one->standing.rings_at != 0 || one->standing.is_evacuated))
-               ? care_find_follow_ups(&one->standing, call->now)
-           : one->may ? care_find_concerns(&one->file, &one->standing, call->now) & CARE_FOLLOW_UPS
-                      : 0;
+    if (care_is_mine(call, one) ||
+        (one->may && (one->standing.rings_at != 0 || one->standing.is_evacuated))) {
+        return care_find_follow_ups(&one->standing, call->now);
+    }
+    if (!one->may) {
+        return 0;
+    }
+    return care_find_concerns(&one->file, &one->standing, call->now) & CARE_FOLLOW_UPS;
 }
 
 /* ---- words ---- */
@@ -25,10 +28,11 @@ unsigned care_pick_follow_ups(const struct ledger_call *call, const struct care_
 const char *care_say_last_contact(struct ledger_call *call, const struct care_case *one)
 {
     day_number day = care_find_last_contact(call->store, one->file.person.id);
+    if (day != 0) {
+        return care_day_words(call, day);
+    }
     /* A kiosk has forgotten the old entries. */
-    return day != 0             ? care_day_words(call, day)
-           : call->keys != NULL ? LT(call, MSG_CARE_NEVER_REACHED)
-                                : "";
+    return call->keys != NULL ? LT(call, MSG_CARE_NEVER_REACHED) : "";
 }
 
 /* These words are also printed, so they give a date instead of "today". */

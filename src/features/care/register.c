@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/care/whereabouts.h"
+#include "lib/db/columns.h"
 
 /* SQL: whether care_find_told_state gives the entry `e` a state. */
 #define TELLS(e)                                                                                   \
@@ -115,6 +116,17 @@ bool care_register_depends_on(struct store *store, const struct person *person, 
                "si", entry, person->state_at) != 0;
 }
 
+#define TOLD_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(TOLD_COLUMN_TURN, "o.turn")                                                              \
+    NEXT(TOLD_COLUMN_AT, "coalesce(CAST(e.ref AS INTEGER), o.judged_at)")                          \
+    NEXT(TOLD_COLUMN_DAY, "0")                                                                     \
+    NEXT(TOLD_COLUMN_STATE_OR_RESULT,                                                              \
+         "CASE WHEN e.ref IS NULL THEN 'here' ELSE 'in_hospital' END")                             \
+    NEXT(TOLD_COLUMN_IS_LATE, "0")                                                                 \
+    NEXT(TOLD_COLUMN_SAYS, "''")
+enum { COLUMNS_NUMBERED(TOLD_COLUMNS) };
+#define SELECT_TOLD "SELECT " COLUMNS_SQL(TOLD_COLUMNS)
+
 /* Goes through all that the register was told of the person, by staff and by the entries that still
  * count, under the rules of care_register_tell. The time matters as much as the
  * state, because it counts as a sign of life. Only the log has what staff said, so this reads every
@@ -126,36 +138,37 @@ void care_register_restore(struct application *a, const struct person *person)
     int64_t entry_day = 0, said_day = 0;
     struct op_id first = {0};
     (void)hex_decode(person->id, first.bytes, sizeof first.bytes);
-    struct query *query =
-        db_query(a->store->db,
-                 /* A transfer may have brought her while she was in hospital. */
-                 "SELECT o.turn, coalesce(CAST(e.ref AS INTEGER), o.judged_at), 0,"
-                 " CASE WHEN e.ref IS NULL THEN 'here' ELSE 'in_hospital' END, 0, '' FROM op o"
-                 " LEFT JOIN care_event e ON e.person = ?1 AND e.turn = o.turn"
-                 " AND e.kind = 'resident_state' WHERE o.id = ?2"
-                 " UNION ALL SELECT turn, judged_at, 0, body ->> 'state', 0, '' FROM op"
-                 "  WHERE n > (SELECT n FROM op WHERE id = ?2)"
-                 "  AND kind IN('resident_state', 'resident')"
-                 "  AND code = 'accepted' AND turn < ?3 AND (body ->> 'person' = ?1"
-                 /* It named a duplicate, and came after the merge (merged_redirect). */
-                 "   OR kind = 'resident_state' AND body ->> 'state' <> 'moved' AND EXISTS"
-                 "   (SELECT 1 FROM resident_merged m JOIN op g ON g.n = m.op WHERE m.kept = ?1"
-                 "    AND m.id = op.body ->> 'person' AND g.turn < op.turn))"
-                 " UNION ALL SELECT turn, at, day, result, (SELECT count(*) FROM op"
-                 "  WHERE n = e.op AND CAST(body ->> 'late' AS TEXT) = '1'), says"
-                 "  FROM care_entry e WHERE person = ?1 AND undone = ''"
-                 "  AND " COUNTS " ORDER BY 1",
-                 "sbi", person->id, first.bytes, sizeof first.bytes, a->turn);
+    struct query *query = db_query(
+        a->store->db,
+        /* A transfer may have brought her while she was in hospital. */
+        SELECT_TOLD " FROM op o"
+                    " LEFT JOIN care_event e ON e.person = ?1 AND e.turn = o.turn"
+                    " AND e.kind = 'resident_state' WHERE o.id = ?2"
+                    " UNION ALL SELECT turn, judged_at, 0, body ->> 'state', 0, '' FROM op"
+                    "  WHERE n > (SELECT n FROM op WHERE id = ?2)"
+                    "  AND kind IN('resident_state', 'resident')"
+                    "  AND code = 'accepted' AND turn < ?3 AND (body ->> 'person' = ?1"
+                    /* It named a duplicate, and came after the merge (merged_redirect). */
+                    "   OR kind = 'resident_state' AND body ->> 'state' <> 'moved' AND EXISTS"
+                    "   (SELECT 1 FROM resident_merged m JOIN op g ON g.n = m.op WHERE m.kept = ?1"
+                    "    AND m.id = op.body ->> 'person' AND g.turn < op.turn))"
+                    " UNION ALL SELECT turn, at, day, result, (SELECT count(*) FROM op"
+                    "  WHERE n = e.op AND CAST(body ->> 'late' AS TEXT) = '1'), says"
+                    "  FROM care_entry e WHERE person = ?1 AND undone = ''"
+                    "  AND " COUNTS " ORDER BY 1",
+        "sbi", person->id, first.bytes, sizeof first.bytes, a->turn);
     while (query_next(query)) {
-        instant at = query_int(query, 1);
-        int64_t day = query_int(query, 2);
-        int told = day == 0 ? person_state_parse(query_text(query, 3)) : -1;
+        instant at = query_int(query, TOLD_COLUMN_AT);
+        int64_t day = query_int(query, TOLD_COLUMN_DAY);
+        int told =
+            day == 0 ? person_state_parse(query_text(query, TOLD_COLUMN_STATE_OR_RESULT)) : -1;
         if (day != 0 && (day > entry_day || (day == entry_day && at >= entry_at))) {
-            by_entries = read_state(query_text(query, 3), query_text(query, 5));
+            by_entries = read_state(query_text(query, TOLD_COLUMN_STATE_OR_RESULT),
+                                    query_text(query, TOLD_COLUMN_SAYS));
             entry_day = day;
             entry_at = at;
         }
-        bool is_outdated = query_int(query, 4) != 0 && day < said_day;
+        bool is_outdated = query_int(query, TOLD_COLUMN_IS_LATE) != 0 && day < said_day;
         if (day != 0 && state != PERSON_DIED && !is_outdated) {
             told = (int)by_entries;
         }

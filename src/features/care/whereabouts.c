@@ -75,12 +75,20 @@ int care_place_parse(const char *word)
 int care_find_told_state(int result, enum care_says says)
 {
     if (says == CARE_SAYS_BY_RESULT) {
-        return result == CARE_SEEN || result == CARE_HOME ? PERSON_HERE
-               : result == CARE_HOSPITAL                  ? PERSON_IN_HOSPITAL
-               : result == CARE_MOVED                     ? PERSON_MOVED
-                                                          : -1;
+        switch (result) {
+        case CARE_SEEN:
+        case CARE_HOME:
+            return PERSON_HERE;
+        case CARE_HOSPITAL:
+            return PERSON_IN_HOSPITAL;
+        case CARE_MOVED:
+            return PERSON_MOVED;
+        default:
+            return -1;
+        }
     }
-    return says == CARE_SAYS_HOME || says == CARE_SAYS_AWAY ? PERSON_HERE
-           : says == CARE_SAYS_HOSPITAL                     ? PERSON_IN_HOSPITAL
-                                                            : -1;
+    if (says == CARE_SAYS_HOME || says == CARE_SAYS_AWAY) {
+        return PERSON_HERE;
+    }
+    return says == CARE_SAYS_HOSPITAL ? PERSON_IN_HOSPITAL : -1;
 }
