@@ -9,6 +9,7 @@
 #include "core/domain/request_sql.h"
 #include "core/staff/administration.h"
 #include "core/store/internal.h"
+#include "lib/db/columns.h"
 
 #define READER_SOURCE "api."
 
@@ -63,20 +64,31 @@ bool api_key_has_station(const struct api_key *key, const char *station)
 
 /* ---- reading ---- */
 
-#define KEY_COLUMNS "SELECT id, name, stations, rights, added_at, revoked_at, reader FROM api_key"
+#define KEY_COLUMNS(FIRST, NEXT)                                                                   \
+    FIRST(KEY_COLUMN_ID, "id")                                                                     \
+    NEXT(KEY_COLUMN_NAME, "name")                                                                  \
+    NEXT(KEY_COLUMN_STATIONS, "stations")                                                          \
+    NEXT(KEY_COLUMN_RIGHTS, "rights")                                                              \
+    NEXT(KEY_COLUMN_ADDED_AT, "added_at")                                                          \
+    NEXT(KEY_COLUMN_REVOKED_AT, "revoked_at")                                                      \
+    NEXT(KEY_COLUMN_READER, "reader")
+enum { COLUMNS_NUMBERED(KEY_COLUMNS) };
+
+#define SELECT_KEYS "SELECT " COLUMNS_SQL(KEY_COLUMNS) " FROM api_key"
 
 static bool read_next(struct query *query, struct api_key *out)
 {
     if (!query_next(query)) {
         return false;
     }
-    *out = (struct api_key){.added_at = query_int(query, 4), .revoked_at = query_int(query, 5)};
-    (void)str_copy(out->id, sizeof out->id, query_text(query, 0));
-    (void)str_copy(out->name, sizeof out->name, query_text(query, 1));
-    (void)str_copy(out->stations, sizeof out->stations, query_text(query, 2));
-    (void)str_copy(out->rights, sizeof out->rights, query_text(query, 3));
+    *out = (struct api_key){.added_at = query_int(query, KEY_COLUMN_ADDED_AT),
+                            .revoked_at = query_int(query, KEY_COLUMN_REVOKED_AT)};
+    (void)str_copy(out->id, sizeof out->id, query_text(query, KEY_COLUMN_ID));
+    (void)str_copy(out->name, sizeof out->name, query_text(query, KEY_COLUMN_NAME));
+    (void)str_copy(out->stations, sizeof out->stations, query_text(query, KEY_COLUMN_STATIONS));
+    (void)str_copy(out->rights, sizeof out->rights, query_text(query, KEY_COLUMN_RIGHTS));
     (void)snprintf(out->actor, sizeof out->actor, "%s (API)", out->name);
-    (void)str_copy(out->reader, sizeof out->reader, query_text(query, 6));
+    (void)str_copy(out->reader, sizeof out->reader, query_text(query, KEY_COLUMN_READER));
     if (out->reader[0] == '\0') {
         (void)snprintf(out->reader, sizeof out->reader, READER_SOURCE "%016" PRIx64,
                        hash_text(HASH_BEGIN, out->name));
@@ -93,7 +105,7 @@ static bool read_one(struct query *query, struct api_key *out)
 
 bool api_key_find(struct store *store, const char *id, struct api_key *out)
 {
-    return read_one(db_query(store->db, KEY_COLUMNS " WHERE id = ?1", "s", id), out);
+    return read_one(db_query(store->db, SELECT_KEYS " WHERE id = ?1", "s", id), out);
 }
 
 /* A key is random and long, so a plain hash protects it, and timing the comparison of two hashes
@@ -113,7 +125,7 @@ bool api_key_find_presented(struct store *store, const char *text, struct api_ke
     }
     memcpy(id, text + strlen(API_KEY_PREFIX), sizeof id - 1);
     hash_key(store->env, text, hash);
-    return read_one(db_query(store->db, KEY_COLUMNS " WHERE id = ?1 AND hash = ?2", "ss", id, hash),
+    return read_one(db_query(store->db, SELECT_KEYS " WHERE id = ?1 AND hash = ?2", "ss", id, hash),
                     out);
 }
 
@@ -121,7 +133,7 @@ size_t api_key_list(struct store *store, struct arena *arena, struct api_key **o
 {
     size_t n = 0, room = (size_t)db_int(store->db, 0, "SELECT count(*) FROM api_key", "");
     *out = arena_array(arena, room, sizeof **out);
-    struct query *query = db_query(store->db, KEY_COLUMNS " ORDER BY name, added_at, id", "");
+    struct query *query = db_query(store->db, SELECT_KEYS " ORDER BY name, added_at, id", "");
     while (n < room && read_next(query, &(*out)[n])) {
         n++;
     }
@@ -150,7 +162,7 @@ bool api_key_is_reader_of(struct store *store, const char *reader, const char *a
 {
     struct api_key key;
     bool is_found = false;
-    struct query *query = db_query(store->db, KEY_COLUMNS, "");
+    struct query *query = db_query(store->db, SELECT_KEYS, "");
     while (!is_found && read_next(query, &key)) {
         is_found = str_equal(key.reader, reader) && str_equal(key.actor, actor);
     }
@@ -183,7 +195,7 @@ enum status api_key_add(struct store *store, struct api_key *key, char text[API_
     struct api_key sibling;
     make_text(store->env, id, text);
     if (!read_one(db_query(store->db,
-                           KEY_COLUMNS " WHERE name = ?1 AND revoked_at = 0 ORDER BY id LIMIT 1",
+                           SELECT_KEYS " WHERE name = ?1 AND revoked_at = 0 ORDER BY id LIMIT 1",
                            "s", key->name),
                   &sibling)) {
         (void)snprintf(sibling.reader, sizeof sibling.reader, READER_SOURCE "%s", id);

@@ -17,10 +17,13 @@ static bool is_well_formed(const struct json_t *body)
 static void decide_add(struct application *a)
 {
     struct api_key other;
-    verdict_set_by_hub(a, !is_well_formed(a->body.json) ? REASON_BAD_BODY
-                          : api_key_find(a->store, row_text(a->body.json, "id"), &other)
-                              ? REASON_TAKEN
-                              : REASON_NONE);
+    enum reason reason = REASON_NONE;
+    if (!is_well_formed(a->body.json)) {
+        reason = REASON_BAD_BODY;
+    } else if (api_key_find(a->store, row_text(a->body.json, "id"), &other)) {
+        reason = REASON_TAKEN;
+    }
+    verdict_set_by_hub(a, reason);
 }
 
 static void apply_add(struct application *a)

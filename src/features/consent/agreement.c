@@ -34,9 +34,11 @@ static void read_filing(struct store *store, const char *ticket, const char *rea
     query_end(row);
     const json_t *said = json_object_get(json_object_get(body, "readers"), reader);
     out->is_own = api_key_is_reader_of(store, reader, row_text(body, "helper"));
-    out->answer = out->is_own || json_integer_value(said) == 1 ? CONSENT_AGREED
-                  : said != NULL                               ? CONSENT_DECLINED
-                                                               : CONSENT_NOT_ASKED;
+    if (out->is_own || json_integer_value(said) == 1) {
+        out->answer = CONSENT_AGREED;
+    } else {
+        out->answer = said != NULL ? CONSENT_DECLINED : CONSENT_NOT_ASKED;
+    }
     json_decref(body);
 }
 

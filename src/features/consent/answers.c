@@ -7,9 +7,10 @@
 
 enum consent_answer consent_answer_parse(const char *value)
 {
-    return str_equal(value, CONSENT_YES)  ? CONSENT_AGREED
-           : str_equal(value, CONSENT_NO) ? CONSENT_DECLINED
-                                          : CONSENT_NOT_ASKED;
+    if (str_equal(value, CONSENT_YES)) {
+        return CONSENT_AGREED;
+    }
+    return str_equal(value, CONSENT_NO) ? CONSENT_DECLINED : CONSENT_NOT_ASKED;
 }
 
 /* Returns answers->n if there is none. */
@@ -25,9 +26,10 @@ static size_t find_index(const struct consent_answers *answers, const char *read
 enum consent_answer consent_answers_find(const struct consent_answers *answers, const char *reader)
 {
     size_t i = find_index(answers, reader);
-    return i == answers->n             ? CONSENT_NOT_ASKED
-           : answers->all[i].is_agreed ? CONSENT_AGREED
-                                       : CONSENT_DECLINED;
+    if (i == answers->n) {
+        return CONSENT_NOT_ASKED;
+    }
+    return answers->all[i].is_agreed ? CONSENT_AGREED : CONSENT_DECLINED;
 }
 
 void consent_answers_set(struct consent_answers *answers, const char *reader, bool is_agreed)

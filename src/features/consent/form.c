@@ -53,16 +53,29 @@ static bool is_for_riders(const struct catalogue *catalogue, const struct reques
            (home != NULL && home->visitor == VISITOR_RIDER);
 }
 
+static enum consent_subject find_request_subject(const struct catalogue *catalogue,
+                                                 const struct request_kind *kind)
+{
+    if (can_become_offer(catalogue, kind)) {
+        return CONSENT_OFFERING;
+    }
+    if (kind->is_confidential) {
+        return CONSENT_CONFIDENTIAL_REQUEST;
+    }
+    if (complaint_is_offered(kind)) {
+        return CONSENT_COMPLAINT;
+    }
+    if (kind->is_joinable) {
+        return CONSENT_REPORT;
+    }
+    return is_for_riders(catalogue, kind) ? CONSENT_RIDERS_REQUEST : CONSENT_REQUEST;
+}
+
 struct consent_facts consent_describe_request(const struct catalogue *catalogue,
                                               const struct outsiders *outsiders,
                                               const struct request_kind *kind)
 {
-    enum consent_subject subject = can_become_offer(catalogue, kind) ? CONSENT_OFFERING
-                                   : kind->is_confidential           ? CONSENT_CONFIDENTIAL_REQUEST
-                                   : complaint_is_offered(kind)      ? CONSENT_COMPLAINT
-                                   : kind->is_joinable               ? CONSENT_REPORT
-                                   : is_for_riders(catalogue, kind)  ? CONSENT_RIDERS_REQUEST
-                                                                     : CONSENT_REQUEST;
+    enum consent_subject subject = find_request_subject(catalogue, kind);
     struct consent_facts facts = describe(subject, outsiders, &kind->contact);
     facts.has_readers = consent_list_readers(catalogue, outsiders, kind).n > 0;
     return facts;
@@ -71,9 +84,12 @@ struct consent_facts consent_describe_request(const struct catalogue *catalogue,
 struct consent_facts consent_describe_booking(const struct outsiders *outsiders,
                                               const struct series *series)
 {
-    enum consent_subject subject = series->is_collected      ? CONSENT_CHILDREN
-                                   : series->is_confidential ? CONSENT_CONFIDENTIAL_BOOKING
-                                                             : CONSENT_BOOKING;
+    enum consent_subject subject = CONSENT_BOOKING;
+    if (series->is_collected) {
+        subject = CONSENT_CHILDREN;
+    } else if (series->is_confidential) {
+        subject = CONSENT_CONFIDENTIAL_BOOKING;
+    }
     return describe(subject, outsiders, &series->contact);
 }
 

@@ -27,9 +27,12 @@ static enum amendment_right find_authors_right(struct store *store, const struct
     }
     struct arena arena = {0};
     const struct request_kind *form = retired_find_request(store, query_text(row, 0), &arena);
-    enum amendment_right right = form != NULL && form->visitors == 0 ? AMEND_ALL_ANSWERS
-                                 : query_int(row, 1) != 0            ? AMEND_OPEN_ANSWERS
-                                                                     : AMEND_NOTHING;
+    enum amendment_right right = AMEND_NOTHING;
+    if (form != NULL && form->visitors == 0) {
+        right = AMEND_ALL_ANSWERS;
+    } else if (query_int(row, 1) != 0) {
+        right = AMEND_OPEN_ANSWERS;
+    }
     query_end(row);
     arena_fini(&arena);
     return right;

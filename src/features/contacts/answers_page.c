@@ -187,9 +187,10 @@ static json_t *ask_text(struct ledger_call *call, json_t *stored, struct ledger_
     question.stored = json_string_value(stored);
     question.is_optional = question.is_optional || json_is_object(stored);
     const char *typed = ledger_field(call, question);
-    return typed[0] != '\0'         ? json_string(typed)
-           : json_is_object(stored) ? json_incref(stored)
-                                    : NULL;
+    if (typed[0] != '\0') {
+        return json_string(typed);
+    }
+    return json_is_object(stored) ? json_incref(stored) : NULL;
 }
 
 /* Returns the chosen options, as in join_chosen. */
@@ -203,9 +204,14 @@ static const char *ask_answer(struct answer_revision *revision, const struct fie
                                         !field->is_required ||
                                         (stored == NULL && field->condition.kind == CONDITION_NONE),
                                     .width = 4};
-    json_t *value = field->kind == FIELD_TEXT     ? ask_text(call, stored, question)
-                    : field->kind == FIELD_NUMBER ? ask_number(call, field, stored, question)
-                                                  : ask_choice(revision, field, question);
+    json_t *value;
+    if (field->kind == FIELD_TEXT) {
+        value = ask_text(call, stored, question);
+    } else if (field->kind == FIELD_NUMBER) {
+        value = ask_number(call, field, stored, question);
+    } else {
+        value = ask_choice(revision, field, question);
+    }
     const char *chosen = LP(call, "%s", join_chosen(call, value));
     bool is_personal = field->class == FIELD_CLASS_PERSONAL || field->kind == FIELD_TEXT ||
                        answer_revision_find(revision->person, field) != NULL;

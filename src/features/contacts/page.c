@@ -25,6 +25,7 @@
 #include "features/contacts/place.h"
 #include "features/riders/card.h"
 #include "features/riders/card_errands.h"
+#include "lib/db/columns.h"
 
 enum { PHONE_END = 4, NAME_MOST = 20 };
 
@@ -39,27 +40,37 @@ struct slip_holder {
     const char *suggested; /* a phone number from the holder's added words, or NULL */
 };
 
+#define HOLDER_COLUMNS(FIRST, NEXT)                                                                \
+    FIRST(HOLDER_COLUMN_OP, "t.op")                                                                \
+    NEXT(HOLDER_COLUMN_PROGRAMME, "b.programme")                                                   \
+    NEXT(HOLDER_COLUMN_SEATS, "b.seats")                                                           \
+    NEXT(HOLDER_COLUMN_ENVELOPE, "e.op")                                                           \
+    NEXT(HOLDER_COLUMN_REQUEST, "r.op")
+enum { COLUMNS_NUMBERED(HOLDER_COLUMNS) };
+#define SELECT_HOLDER "SELECT " COLUMNS_SQL(HOLDER_COLUMNS)
+
 static bool find_holder(struct ledger_call *call, struct slip_holder *out)
 {
     if (!number_parse(call->args[0], out->ticket) ||
         !contact_may_correct(call->store, call->member, out->ticket)) {
         return false;
     }
-    struct query *query =
-        db_query(call->store->db,
-                 "SELECT t.op, b.programme, b.seats, e.op, r.op FROM ticket t"
-                 " LEFT JOIN booking b ON b.op = t.op LEFT JOIN envelope e ON e.op = t.op"
-                 " LEFT JOIN request r ON r.op = t.op WHERE t.number = ?1",
-                 "s", out->ticket);
+    struct query *query = db_query(
+        call->store->db,
+        SELECT_HOLDER " FROM ticket t"
+                      " LEFT JOIN booking b ON b.op = t.op LEFT JOIN envelope e ON e.op = t.op"
+                      " LEFT JOIN request r ON r.op = t.op WHERE t.number = ?1",
+        "s", out->ticket);
     if (!query_next(query)) {
         return false;
     }
-    out->op = query_int(query, 0);
+    out->op = query_int(query, HOLDER_COLUMN_OP);
     out->person = ledger_open(call, out->op);
-    out->series = retired_find_bookable(call->store, query_text(query, 1), call->arena);
-    out->seats = (int32_t)query_int(query, 2);
-    out->has_envelope = !query_is_null(query, 3);
-    out->is_request = !query_is_null(query, 4);
+    out->series =
+        retired_find_bookable(call->store, query_text(query, HOLDER_COLUMN_PROGRAMME), call->arena);
+    out->seats = (int32_t)query_int(query, HOLDER_COLUMN_SEATS);
+    out->has_envelope = !query_is_null(query, HOLDER_COLUMN_ENVELOPE);
+    out->is_request = !query_is_null(query, HOLDER_COLUMN_REQUEST);
     query_end(query);
     return true;
 }
@@ -145,9 +156,12 @@ static void ask_booker(struct ledger_call *call, struct slip_holder *holder)
     if (has_phone || policy->phone != PHONE_NONE) {
         ask_phone(call, holder, has_phone || policy->phone == PHONE_OPTIONAL);
     }
-    enum msg label = is_collected                ? MSG_DETAILS_PARENT
-                     : policy->name == NAME_FULL ? MSG_DETAILS_NAME
-                                                 : MSG_INTAKE_SURNAME;
+    enum msg label = MSG_INTAKE_SURNAME;
+    if (is_collected) {
+        label = MSG_DETAILS_PARENT;
+    } else if (policy->name == NAME_FULL) {
+        label = MSG_DETAILS_NAME;
+    }
     note_change(
         holder, "name",
         ask(call, holder,
@@ -293,9 +307,11 @@ static bool show(struct ledger_call *call)
         line = LP(call, "%s · %s", text_in(holder.series->shown, call->lang), line);
     }
     ledger_title(call, LT(call, MSG_DETAILS_TITLE), line);
-    call->page.up = holder.is_request       ? LP(call, LEDGER_TO_MATTER "%s", holder.ticket)
-                    : holder.series != NULL ? LEDGER_TO_GUESTS
-                                            : LEDGER_TO_WEB "/shelf";
+    if (holder.is_request) {
+        call->page.up = LP(call, LEDGER_TO_MATTER "%s", holder.ticket);
+    } else {
+        call->page.up = holder.series != NULL ? LEDGER_TO_GUESTS : LEDGER_TO_WEB "/shelf";
+    }
     /* A walk-in's details are added from the list of guests, and corrected from the booking. */
     if (call->is_browser && holder.series != NULL && holder.has_envelope) {
         call->page.up = LP(call, LEDGER_TO_WEB "/slip/%s", holder.ticket);

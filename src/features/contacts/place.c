@@ -68,11 +68,16 @@ static bool is_sighting(const struct place_form *form)
 static const char *find_stored_area(const struct place_form *form)
 {
     const char *estate = row_text(form->stored, "estate"), *road = row_text(form->stored, "road");
-    return estate[0] != '\0'                            ? estate
-           : road[0] != '\0'                            ? LP(form->call, ON_ROAD "%s", road)
-           : row_text(form->stored, "point")[0] != '\0' ? ON_PLAN
-           : json_object_size(form->stored) > 0         ? ELSEWHERE
-                                                        : "";
+    if (estate[0] != '\0') {
+        return estate;
+    }
+    if (road[0] != '\0') {
+        return LP(form->call, ON_ROAD "%s", road);
+    }
+    if (row_text(form->stored, "point")[0] != '\0') {
+        return ON_PLAN;
+    }
+    return json_object_size(form->stored) > 0 ? ELSEWHERE : "";
 }
 
 static const char *ask_area(const struct place_form *form, bool is_optional)
@@ -285,14 +290,13 @@ static void set_place(const struct place_form *form, bool is_first)
     /* The envelope gets the whole place, so that none of its readers gets only the words. */
     json_t *whole = json_deep_copy(form->place);
     json_t *words = is_personal ? NULL : take_personal(form->place);
-    json_t *personal =
-        words != NULL
-            ? json_incref(json_equal(words, sealed) &&
-                                  json_equal(form->place,
-                                             answer_revision_find(revision->filing, form->field))
-                              ? words
-                              : whole)
-            : NULL;
+    json_t *personal = NULL;
+    if (words != NULL) {
+        bool is_unchanged =
+            json_equal(words, sealed) &&
+            json_equal(form->place, answer_revision_find(revision->filing, form->field));
+        personal = json_incref(is_unchanged ? words : whole);
+    }
     json_decref(words);
     json_decref(whole);
     json_t *rest = json_object_size(form->place) > 0 ? json_incref(form->place) : NULL;

@@ -37,6 +37,7 @@
 #include "features/residents/details.h"
 #include "features/roster/pages.h"
 #include "features/sensors/device.h"
+#include "lib/db/columns.h"
 
 struct copying {
     struct ledger_call *call;
@@ -236,9 +237,12 @@ static const char *name_partner(const struct copying *copying, const char *id)
                                    "SELECT name, name_en FROM job WHERE ticket = ?1 AND party = ?2"
                                    " ORDER BY op DESC LIMIT 1",
                                    "ss", copying->record->ticket, id);
-    struct text name = query_next(query) ? (struct text){query_text(query, 0), query_text(query, 1)}
-                       : partner != NULL ? partner->name
-                                         : (struct text){id, id};
+    struct text name = {id, id};
+    if (query_next(query)) {
+        name = (struct text){query_text(query, 0), query_text(query, 1)};
+    } else if (partner != NULL) {
+        name = partner->name;
+    }
     const char *words = LP(call, "%s", text_in(name, call->lang));
     query_end(query);
     return words;
@@ -296,13 +300,16 @@ static void add_ticket(struct copying *copying)
         json_t *body = json_loads(query_text(query, 2), 0, NULL);
         struct request_standing standing = {0};
         request_stands(call->store, record->ticket, &standing);
-        add(copying, LT(call, MSG_RIGHTS_STATE),
-            query_text(query, 0)[0] == '\0'
-                ? request_say(call->lang, &standing.status, TOLD_RESIDENT)
-            : str_equal(query_text(query, 0), "booking")
-                ? booking_say(call->lang, booking_status_at(query_text(query, 1), false,
-                                                            query_int(query, 3), call->now))
-                : say_word(copying, query_text(query, 0), query_text(query, 1)));
+        const char *group = query_text(query, 0), *state;
+        if (group[0] == '\0') {
+            state = request_say(call->lang, &standing.status, TOLD_RESIDENT);
+        } else if (str_equal(group, "booking")) {
+            state = booking_say(call->lang, booking_status_at(query_text(query, 1), false,
+                                                              query_int(query, 3), call->now));
+        } else {
+            state = say_word(copying, group, query_text(query, 1));
+        }
+        add(copying, LT(call, MSG_RIGHTS_STATE), state);
         add_answers(copying, body);
         add_consents(copying, body);
         json_decref(body);
@@ -398,6 +405,15 @@ static void add_team_entry(struct copying *copying)
     json_decref(card.notes);
 }
 
+#define ENTRY_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(ENTRY_COLUMN_DAY, "day")                                                                 \
+    NEXT(ENTRY_COLUMN_WAY, "way")                                                                  \
+    NEXT(ENTRY_COLUMN_RESULT, "result")                                                            \
+    NEXT(ENTRY_COLUMN_UNDONE, "undone")                                                            \
+    NEXT(ENTRY_COLUMN_OP, "op")
+enum { COLUMNS_NUMBERED(ENTRY_COLUMNS) };
+#define SELECT_ENTRIES "SELECT " COLUMNS_SQL(ENTRY_COLUMNS)
+
 static void add_care(struct copying *copying, const struct care_file *file)
 {
     struct ledger_call *call = copying->call;
@@ -414,18 +430,20 @@ static void add_care(struct copying *copying, const struct care_file *file)
             kind != NULL ? text_in(kind->name, call->lang) : query_text(query, 0));
     }
     query = db_query(db,
-                     "SELECT day, way, result, undone, op FROM care_entry WHERE person = ?1"
-                     " ORDER BY day, at, turn",
+                     SELECT_ENTRIES " FROM care_entry WHERE person = ?1"
+                                    " ORDER BY day, at, turn",
                      "s", file->person.id);
     while (query_next(query)) {
-        instant day = instant_of_day((day_number)query_int(query, 0), 0);
+        instant day = instant_of_day((day_number)query_int(query, ENTRY_COLUMN_DAY), 0);
         add(copying, text_date_year(call->arena, call->lang, day),
-            LP(call, "%s · %s %s", say_word(copying, "care_way", query_text(query, 1)),
-               say_word(copying, "care_result", query_text(query, 2)),
-               query_text(query, 3)[0] != '\0' ? LT(call, MSG_RIGHTS_UNDONE) : ""));
+            LP(call, "%s · %s %s",
+               say_word(copying, "care_way", query_text(query, ENTRY_COLUMN_WAY)),
+               say_word(copying, "care_result", query_text(query, ENTRY_COLUMN_RESULT)),
+               query_text(query, ENTRY_COLUMN_UNDONE)[0] != '\0' ? LT(call, MSG_RIGHTS_UNDONE)
+                                                                 : ""));
         /* The notes of an entry that was taken back may be about somebody else. */
-        if (query_text(query, 3)[0] == '\0') {
-            add_envelope_of(copying, query_int(query, 4), false);
+        if (query_text(query, ENTRY_COLUMN_UNDONE)[0] == '\0') {
+            add_envelope_of(copying, query_int(query, ENTRY_COLUMN_OP), false);
         }
     }
 }

@@ -11,6 +11,7 @@
 #include "features/data_rights/search.h"
 #include "features/residents/people.h"
 #include "features/riders/card.h"
+#include "lib/db/columns.h"
 #include "lib/db/db.h"
 
 enum key_match { KEY_NONE, KEY_OWN, KEY_RELATIVE, KEY_OTHER };
@@ -69,13 +70,25 @@ static bool may_be_asked(const struct rights_search *search, const struct held *
                : one->ticket[0] != '\0' && str_equal(one->ticket, search->subject->ticket);
 }
 
+#define HELD_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(HELD_COLUMN_OP, "e.op")                                                                  \
+    NEXT(HELD_COLUMN_ID, "o.id")                                                                   \
+    NEXT(HELD_COLUMN_CONTACT, "e.contact")                                                         \
+    NEXT(HELD_COLUMN_TICKET, "coalesce(t.number, o.ticket, '')")                                   \
+    NEXT(HELD_COLUMN_TICKET_OP, "t.op")                                                            \
+    NEXT(HELD_COLUMN_BODY, "o.body")                                                               \
+    NEXT(HELD_COLUMN_KIND, "o.kind")                                                               \
+    NEXT(HELD_COLUMN_TYPED_FOR, "coalesce(x.record, 0)")                                           \
+    NEXT(HELD_COLUMN_ASSESSED, "(SELECT min(f.person) FROM care_file f WHERE f.sealed = e.op)")
+enum { COLUMNS_NUMBERED(HELD_COLUMNS) };
+#define SELECT_HELD "SELECT " COLUMNS_SQL(HELD_COLUMNS)
+
 /* It leaves out the other residents' details, and the envelopes that are about no visitor. */
 static void scan(const struct rights_search *search, const struct keys *keys, struct buf *out)
 {
     struct query *query = db_scan(
         store_db(search->call->store),
-        "SELECT e.op, o.id, e.contact, coalesce(t.number, o.ticket, ''), t.op, o.body, o.kind,"
-        " coalesce(x.record, 0), (SELECT min(f.person) FROM care_file f WHERE f.sealed = e.op)"
+        SELECT_HELD
         " FROM envelope e JOIN op o ON o.n = e.op"
         " LEFT JOIN ticket t ON t.op = e.op LEFT JOIN typed_text x ON x.op = e.op"
         " WHERE e.box IS NOT NULL"
@@ -86,24 +99,25 @@ static void scan(const struct rights_search *search, const struct keys *keys, st
         "s", search->subject->person);
     while (query_next(query)) {
         size_t len = 0;
-        const void *key = query_blob(query, 2, &len);
-        struct held one = {.op = query_int(query, 0),
-                           .typed_for = query_int(query, 7),
+        const void *key = query_blob(query, HELD_COLUMN_CONTACT, &len);
+        struct held one = {.op = query_int(query, HELD_COLUMN_OP),
+                           .typed_for = query_int(query, HELD_COLUMN_TYPED_FOR),
                            .key = match_key(keys, key, len),
-                           .makes_ticket = !query_is_null(query, 4),
+                           .makes_ticket = !query_is_null(query, HELD_COLUMN_TICKET_OP),
                            .record = -1};
-        (void)str_copy(one.ticket, sizeof one.ticket, query_text(query, 3));
-        const unsigned char *id = query_blob(query, 1, &len);
+        (void)str_copy(one.ticket, sizeof one.ticket, query_text(query, HELD_COLUMN_TICKET));
+        const unsigned char *id = query_blob(query, HELD_COLUMN_ID, &len);
         hex_encode(id, len < OP_ID_SIZE ? len : OP_ID_SIZE, one.id);
         /* Whoever joins a report has the same ticket, but is somebody else. */
-        bool is_join = str_equal(query_text(query, 6), op_kind_word(OP_JOIN));
+        bool is_join = str_equal(query_text(query, HELD_COLUMN_KIND), op_kind_word(OP_JOIN));
         if (is_join ? one.key != KEY_OWN
-                    : one.key == KEY_OTHER && !may_be_asked(search, &one, query_text(query, 5))) {
+                    : one.key == KEY_OTHER &&
+                          !may_be_asked(search, &one, query_text(query, HELD_COLUMN_BODY))) {
             continue;
         }
         /* An assessment may have gone with its file to another station. */
-        (void)str_copy(one.about, sizeof one.about, query_text(query, 8));
-        read_about(query_text(query, 5), one.about);
+        (void)str_copy(one.about, sizeof one.about, query_text(query, HELD_COLUMN_ASSESSED));
+        read_about(query_text(query, HELD_COLUMN_BODY), one.about);
         buf_append(out, &one, sizeof one);
     }
 }

@@ -109,6 +109,17 @@ static enum status erase_record(struct store *store, const json_t *record)
     return status == OK ? erase_envelope(store, row_int(record, "op")) : status;
 }
 
+static const char *name_posting_part(const struct posting *posting, size_t i, struct arena *arena)
+{
+    if (i == 0) {
+        return STRIKE_WHOLE;
+    }
+    if (i == 1) {
+        return "fund";
+    }
+    return arena_printf(arena, WALL_OF_STEP "%s", posting->steps[i - 2].id);
+}
+
 /* A wish that staff have taken off its wall still has its words, which may be why they took it off.
  */
 static enum status strike_removed_posting(struct store *store, const char *by, const json_t *record)
@@ -124,10 +135,7 @@ static enum status strike_removed_posting(struct store *store, const char *by, c
                       !posting_is_public(&posting);
     query_end(row);
     for (size_t i = 0; is_removed && i < posting.steps_n + 2 && status == OK; i++) {
-        const char *part = i == 0 ? STRIKE_WHOLE
-                           : i == 1
-                               ? "fund"
-                               : arena_printf(&arena, WALL_OF_STEP "%s", posting.steps[i - 2].id);
+        const char *part = name_posting_part(&posting, i, &arena);
         struct strike_target target;
         if (strike_find(store, STRIKE_POSTING, posting.station, posting.id, part, &arena,
                         &target)) {

@@ -21,6 +21,7 @@
 #include "features/data_rights/search.h"
 #include "features/lending/content.h"
 #include "features/residents/people.h"
+#include "lib/db/columns.h"
 
 struct rights_subject rights_subject_parse(const char *typed, struct arena *arena)
 {
@@ -120,7 +121,10 @@ static const char *describe(struct ledger_call *call, struct rights_record *reco
             call->lang);
     }
     const char *named = row_text(body, "station");
-    return str_equal(record->kind, op_kind_word(OP_CARD)) ? "" : named[0] != '\0' ? named : station;
+    if (str_equal(record->kind, op_kind_word(OP_CARD))) {
+        return "";
+    }
+    return named[0] != '\0' ? named : station;
 }
 
 static void read_name(struct ledger_call *call, struct rights_record *record)
@@ -132,30 +136,40 @@ static void read_name(struct ledger_call *call, struct rights_record *record)
     json_decref(opened);
 }
 
+#define RECORD_COLUMNS(FIRST, NEXT)                                                                \
+    FIRST(RECORD_COLUMN_ID, "lower(hex(o.id))")                                                    \
+    NEXT(RECORD_COLUMN_KIND, "coalesce(t.kind, nullif(o.kind, 'resident'), 'former')")             \
+    NEXT(RECORD_COLUMN_TICKET, "coalesce(t.number, '')")                                           \
+    NEXT(RECORD_COLUMN_AT, "o.judged_at")                                                          \
+    NEXT(RECORD_COLUMN_BODY, "o.body")                                                             \
+    NEXT(RECORD_COLUMN_STATION, "coalesce(k.station, '')")                                         \
+    NEXT(RECORD_COLUMN_IS_POSTED,                                                                  \
+         "EXISTS (SELECT 1 FROM posting p WHERE p.source = t.number AND (p.is_removed = 0 OR"      \
+         " instr(p.said, '_outcome') > 0))")
+enum { COLUMNS_NUMBERED(RECORD_COLUMNS) };
+#define SELECT_RECORD "SELECT " COLUMNS_SQL(RECORD_COLUMNS)
+
 struct rights_record *rights_add_op(struct rights_search *search, int64_t op, const char *id)
 {
     struct ledger_call *call = search->call;
-    struct query *query =
-        db_query(store_db(call->store),
-                 "SELECT lower(hex(o.id)), coalesce(t.kind, nullif(o.kind, 'resident'), 'former'),"
-                 " coalesce(t.number, ''), o.judged_at, o.body, coalesce(k.station, ''),"
-                 " EXISTS (SELECT 1 FROM posting p WHERE p.source = t.number"
-                 " AND (p.is_removed = 0 OR instr(p.said, '_outcome') > 0))"
-                 " FROM op o LEFT JOIN ticket t ON t.op = o.n"
-                 " LEFT JOIN kiosk k ON k.id = coalesce(t.kiosk, o.kiosk) WHERE o.n = ?1",
-                 "i", op);
+    struct query *query = db_query(
+        store_db(call->store),
+        SELECT_RECORD " FROM op o LEFT JOIN ticket t ON t.op = o.n"
+                      " LEFT JOIN kiosk k ON k.id = coalesce(t.kiosk, o.kiosk) WHERE o.n = ?1",
+        "i", op);
     if (!query_next(query)) {
         return rights_add(search, "", ""); /* The database has failed, and so will the search. */
     }
     struct rights_record *record =
-        rights_add(search, query_text(query, 1), id != NULL ? id : query_text(query, 0));
+        rights_add(search, query_text(query, RECORD_COLUMN_KIND),
+                   id != NULL ? id : query_text(query, RECORD_COLUMN_ID));
     record->op = op;
-    record->ticket = LP(call, "%s", query_text(query, 2));
-    record->at = query_int(query, 3);
-    record->is_posted = query_int(query, 6) != 0;
+    record->ticket = LP(call, "%s", query_text(query, RECORD_COLUMN_TICKET));
+    record->at = query_int(query, RECORD_COLUMN_AT);
+    record->is_posted = query_int(query, RECORD_COLUMN_IS_POSTED) != 0;
     rights_own(search, record->ticket, rights_count(search) - 1);
-    json_t *body = json_loads(query_text(query, 4), 0, NULL);
-    const char *station = describe(call, record, body, query_text(query, 5));
+    json_t *body = json_loads(query_text(query, RECORD_COLUMN_BODY), 0, NULL);
+    const char *station = describe(call, record, body, query_text(query, RECORD_COLUMN_STATION));
     if (call->member->station[0] != '\0' && !str_equal(station, call->member->station)) {
         record->station = LP(call, "%s", station);
     }
@@ -307,9 +321,10 @@ static void find_neighbours(struct rights_search *search)
 
 static const char *find_sex(const struct rights_record *record)
 {
-    return phrase_is(record->salutation, MSG_CONTACT_MR)   ? "m"
-           : phrase_is(record->salutation, MSG_CONTACT_MS) ? "f"
-                                                           : "";
+    if (phrase_is(record->salutation, MSG_CONTACT_MR)) {
+        return "m";
+    }
+    return phrase_is(record->salutation, MSG_CONTACT_MS) ? "f" : "";
 }
 
 /* Visitors often give only a surname, or no name. */
@@ -361,7 +376,13 @@ static int by_latest(const void *one, const void *other)
 {
     const struct rights_record *a = one, *b = other;
     int rank = (int)str_equal(b->kind, "resident") - (int)str_equal(a->kind, "resident");
-    return rank != 0 ? rank : a->at != b->at ? (a->at < b->at ? 1 : -1) : strcmp(a->id, b->id);
+    if (rank != 0) {
+        return rank;
+    }
+    if (a->at != b->at) {
+        return a->at < b->at ? 1 : -1;
+    }
+    return strcmp(a->id, b->id);
 }
 
 static const char *name_other_stations(const struct rights_search *search)
@@ -430,5 +451,8 @@ enum status rights_find(struct ledger_call *call, const struct contact_cost *cos
     hand_out_records(&search);
     buf_fini(&search.records);
     json_decref(search.owners);
-    return status != OK ? status : db_failures(db) != failures ? ERR_IO : db_status(db);
+    if (status != OK) {
+        return status;
+    }
+    return db_failures(db) != failures ? ERR_IO : db_status(db);
 }

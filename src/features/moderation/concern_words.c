@@ -18,6 +18,7 @@
 #include "core/store/internal.h"
 #include "features/riders/concern.h"
 #include "features/wall/content.h"
+#include "lib/db/columns.h"
 
 enum { WORDS_SIZE = 4 * CONCERN_WORDS_MAX + 1, NAME_LEAST = 2 /* characters */ };
 
@@ -137,36 +138,47 @@ static const char *show_number(struct ledger_call *call, const char *ticket)
     return shown;
 }
 
+#define CONCERN_COLUMNS(FIRST, NEXT)                                                               \
+    FIRST(CONCERN_COLUMN_TICKET, "r.ticket")                                                       \
+    NEXT(CONCERN_COLUMN_FILED_AT, "r.filed_at")                                                    \
+    NEXT(CONCERN_COLUMN_WHAT, "c.what")                                                            \
+    NEXT(CONCERN_COLUMN_WORDS, "c.words")                                                          \
+    NEXT(CONCERN_COLUMN_TAKES_WORDS, "CASE WHEN " TAKES_WORDS " THEN 1 ELSE 0 END")                \
+    NEXT(CONCERN_COLUMN_FILING, "(SELECT " REQUEST_BODY " FROM op o WHERE o.n = r.op)")
+enum { COLUMNS_NUMBERED(CONCERN_COLUMNS) };
+
 static void add_concerns(struct ledger_call *call, const struct request_kind *kind)
 {
     const struct field *topic = request_first_field(kind, FIELD_CHOICE, FIELD_CLASS_OPEN);
-    struct query *query =
-        db_query(call->store->db,
-                 "SELECT r.ticket, r.filed_at, c.what, c.words, CASE WHEN " TAKES_WORDS
-                 " THEN 1 ELSE 0 END, (SELECT " REQUEST_BODY " FROM op o WHERE o.n = r.op)" CONCERNS
-                 " WHERE c.station = ?1 AND c.kind = ?2"
-                 " AND r.state <> 'withdrawn' ORDER BY c.op DESC LIMIT ?3",
-                 "ssi", call->station, kind->id, (int64_t)CONCERNS_TOLD);
+    struct query *query = db_query(call->store->db,
+                                   "SELECT " COLUMNS_SQL(CONCERN_COLUMNS) CONCERNS
+                                   " WHERE c.station = ?1 AND c.kind = ?2"
+                                   " AND r.state <> 'withdrawn' ORDER BY c.op DESC LIMIT ?3",
+                                   "ssi", call->station, kind->id, (int64_t)CONCERNS_TOLD);
     while (query_next(query)) {
-        if (query_int(query, 4) == 0) {
+        if (query_int(query, CONCERN_COLUMN_TAKES_WORDS) == 0) {
             continue;
         }
-        json_t *filing = json_loads(query_text(query, 5), 0, NULL);
-        struct text what = filed_option_name(filing, topic, query_text(query, 2), call->arena);
+        json_t *filing = json_loads(query_text(query, CONCERN_COLUMN_FILING), 0, NULL);
+        struct text what =
+            filed_option_name(filing, topic, query_text(query, CONCERN_COLUMN_WHAT), call->arena);
         json_decref(filing);
-        bool is_written = query_text(query, 3)[0] != '\0';
+        bool is_written = query_text(query, CONCERN_COLUMN_WORDS)[0] != '\0';
         ledger_add(call,
                    (struct outline_part){
                        .kind = OUTLINE_ROW,
-                       .id = LP(call, "concern.%s", query_text(query, 0)),
+                       .id = LP(call, "concern.%s", query_text(query, CONCERN_COLUMN_TICKET)),
                        .label = LP(call, "%s · %s · %s",
-                                   text_date(call->arena, call->lang, query_int(query, 1)),
+                                   text_date(call->arena, call->lang,
+                                             query_int(query, CONCERN_COLUMN_FILED_AT)),
                                    text_in(text_is_empty(what) ? kind->name : what, call->lang),
-                                   show_number(call, query_text(query, 0))),
-                       .line = is_written ? arena_strdup(call->arena, query_text(query, 3)) : NULL,
+                                   show_number(call, query_text(query, CONCERN_COLUMN_TICKET))),
+                       .line = is_written ? arena_strdup(call->arena,
+                                                         query_text(query, CONCERN_COLUMN_WORDS))
+                                          : NULL,
                        .tag = is_written ? NULL : LT(call, MSG_CONCERN_WORDS_MISSING),
                        .tone = OUTLINE_CAUTION,
-                       .go = LP(call, "concerns/%s", query_text(query, 0))});
+                       .go = LP(call, "concerns/%s", query_text(query, CONCERN_COLUMN_TICKET))});
     }
 }
 

@@ -80,9 +80,12 @@ static void strike_posting(struct application *a, const char *id, const char *pa
     struct arena arena = {0};
     struct posting posting;
     if (posting_find(a->store, id, &arena, &posting)) {
-        struct text *words = str_equal(part, STRIKE_WHOLE) ? &posting.words
-                             : str_equal(part, "fund")     ? &posting.fund
-                                                           : NULL;
+        struct text *words = NULL;
+        if (str_equal(part, STRIKE_WHOLE)) {
+            words = &posting.words;
+        } else if (str_equal(part, "fund")) {
+            words = &posting.fund;
+        }
         for (size_t i = 0; str_starts(part, WALL_OF_STEP) && i < posting.steps_n; i++) {
             if (str_equal(part + strlen(WALL_OF_STEP), posting.steps[i].id)) {
                 words = &posting.steps[i].words;

@@ -83,9 +83,12 @@ static void describe_step(struct ledger_call *call, const struct strike_target *
     const char *about =
         join(call, who, text_moment(call->arena, call->lang, target->at, call->now));
     const char *photo = name_photo(call, target);
-    const char *words = photo != NULL                        ? photo
-                        : is_confidential(call, target->ref) ? ""
-                                                             : read_words(call, target->op, kind);
+    const char *words = "";
+    if (photo != NULL) {
+        words = photo;
+    } else if (!is_confidential(call, target->ref)) {
+        words = read_words(call, target->op, kind);
+    }
     row->icon = photo != NULL ? "camera" : "talk";
     row->label = words[0] != '\0' ? words : about;
     row->line = words[0] != '\0' ? about : NULL;
