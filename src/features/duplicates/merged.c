@@ -26,6 +26,7 @@
 #include "features/requests/follow_up.h"
 #include "features/requests/passed.h"
 #include "features/riders/sighting.h"
+#include "lib/db/columns.h"
 
 /* ---- reading a group ---- */
 
@@ -39,9 +40,20 @@ struct slip {
     const struct slip *next;
 };
 
+#define SLIP_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(SLIP_COLUMN_OP, "r.op")                                                                  \
+    NEXT(SLIP_COLUMN_TICKET, "r.ticket")                                                           \
+    NEXT(SLIP_COLUMN_OWNER, "r.owner")                                                             \
+    NEXT(SLIP_COLUMN_EVENT, "v.kind")                                                              \
+    NEXT(SLIP_COLUMN_NOTE, "v.note")                                                               \
+    NEXT(SLIP_COLUMN_STATE, "r.state")                                                             \
+    NEXT(SLIP_COLUMN_DUE_AT, "r.due_at")
+enum { COLUMNS_NUMBERED(SLIP_COLUMNS) };
+#define SELECT_SLIPS "SELECT " COLUMNS_SQL(SLIP_COLUMNS)
+
 #define SLIPS                                                                                      \
-    "SELECT r.op, r.ticket, r.owner, v.kind, v.note, r.state, r.due_at FROM request r"             \
-    " LEFT JOIN ticket_event v ON v.ticket = r.ticket AND v.turn = ?1 WHERE "
+    SELECT_SLIPS " FROM request r"                                                                 \
+                 " LEFT JOIN ticket_event v ON v.ticket = r.ticket AND v.turn = ?1 WHERE "
 
 /* The last row comes first. */
 static const struct slip *copy_slips(struct query *row, struct arena *arena)
@@ -49,13 +61,13 @@ static const struct slip *copy_slips(struct query *row, struct arena *arena)
     const struct slip *first = NULL;
     while (query_next(row)) {
         struct slip *slip = arena_alloc(arena, sizeof *slip);
-        *slip = (struct slip){.op = query_int(row, 0),
-                              .ticket = arena_strdup(arena, query_text(row, 1)),
-                              .owner = arena_strdup(arena, query_text(row, 2)),
-                              .event = arena_strdup(arena, query_text(row, 3)),
-                              .note = arena_strdup(arena, query_text(row, 4)),
-                              .state = request_state_of(query_text(row, 5)),
-                              .due_at = query_int(row, 6),
+        *slip = (struct slip){.op = query_int(row, SLIP_COLUMN_OP),
+                              .ticket = arena_strdup(arena, query_text(row, SLIP_COLUMN_TICKET)),
+                              .owner = arena_strdup(arena, query_text(row, SLIP_COLUMN_OWNER)),
+                              .event = arena_strdup(arena, query_text(row, SLIP_COLUMN_EVENT)),
+                              .note = arena_strdup(arena, query_text(row, SLIP_COLUMN_NOTE)),
+                              .state = request_state_of(query_text(row, SLIP_COLUMN_STATE)),
+                              .due_at = query_int(row, SLIP_COLUMN_DUE_AT),
                               .next = first};
         first = slip;
     }
@@ -192,10 +204,14 @@ static const char *choose_note(struct application *a, const struct slip *moved, 
         return moved->note;
     }
     bool is_referral = row_int(a->body.json, "referred") == 1;
-    return a->kind == OP_REOPEN   ? phrase_get(LANG_ZH, MSG_REGROUP_TOLD_REOPENED)
-           : a->kind == OP_REFUSE ? phrase_get(LANG_ZH, is_referral ? MSG_REGROUP_TOLD_REFERRED
-                                                                    : MSG_REGROUP_TOLD_REFUSED)
-                                  : ready;
+    if (a->kind == OP_REOPEN) {
+        return phrase_get(LANG_ZH, MSG_REGROUP_TOLD_REOPENED);
+    }
+    if (a->kind == OP_REFUSE) {
+        return phrase_get(LANG_ZH,
+                          is_referral ? MSG_REGROUP_TOLD_REFERRED : MSG_REGROUP_TOLD_REFUSED);
+    }
+    return ready;
 }
 
 static void follow(struct application *a, const struct slip *moved, const struct slip *other)
@@ -205,10 +221,14 @@ static void follow(struct application *a, const struct slip *moved, const struct
     if (!is_open && !was_open) {
         return;
     }
-    const char *event = is_open && was_open     ? find_shared_event(moved, other)
-                        : is_open               ? op_kind_word(OP_REOPEN)
-                        : state == REQUEST_DONE ? op_kind_word(OP_DONE)
-                                                : op_kind_word(OP_REFUSE);
+    const char *event;
+    if (is_open && was_open) {
+        event = find_shared_event(moved, other);
+    } else if (is_open) {
+        event = op_kind_word(OP_REOPEN);
+    } else {
+        event = op_kind_word(state == REQUEST_DONE ? OP_DONE : OP_REFUSE);
+    }
     /* A finding has no resident who could confirm it. */
     if (state == REQUEST_DONE && finding_is(a->store, other->ticket)) {
         state = REQUEST_CONFIRMED;
@@ -381,16 +401,31 @@ static enum reason find_own_objection(struct store *store, const char *ticket,
         return REASON_UNKNOWN_TICKET;
     }
     const struct request_kind *kind = retired_find_request(store, ties->kind, &arena);
-    enum reason reason =
-        !ties->is_open || !str_equal(ties->lead, ticket) ? REASON_NOT_ALLOWED_NOW
-        : kind == NULL || request_is_discreet(catalogue, kind) ||
-                complaint_is_about_staff(store, ticket)
-            ? REASON_NOT_ALIKE
-        : ties->is_on_board || request_kind_has_own_course(catalogue, kind, ties->station)
-            ? REASON_OWN_COURSE
-            : REASON_NONE;
+    enum reason reason = REASON_NONE;
+    if (!ties->is_open || !str_equal(ties->lead, ticket)) {
+        reason = REASON_NOT_ALLOWED_NOW;
+    } else if (kind == NULL || request_is_discreet(catalogue, kind) ||
+               complaint_is_about_staff(store, ticket)) {
+        reason = REASON_NOT_ALIKE;
+    } else if (ties->is_on_board || request_kind_has_own_course(catalogue, kind, ties->station)) {
+        reason = REASON_OWN_COURSE;
+    }
     arena_fini(&arena);
     return reason;
+}
+
+static int measure_urgency(const struct urgency *urgency)
+{
+    if (urgency->is_danger) {
+        return INT32_MAX;
+    }
+    if (urgency->term.unit == TERM_MINUTES) {
+        return INT32_MAX - urgency->term.n;
+    }
+    if (urgency->term.unit == TERM_HOURS) {
+        return INT32_MAX - 60 * urgency->term.n;
+    }
+    return 0;
 }
 
 /* Requests of two kinds each keep their urgency, and lists show only the lead's. */
@@ -399,11 +434,7 @@ static int rank_urgency(struct store *store, const struct request_ties *ties)
     struct arena arena = {0};
     const struct urgency *urgency =
         request_find_urgency(retired_find_request(store, ties->kind, &arena), ties->urgency);
-    int rank = urgency == NULL                      ? 0
-               : urgency->is_danger                 ? INT32_MAX
-               : urgency->term.unit == TERM_MINUTES ? INT32_MAX - urgency->term.n
-               : urgency->term.unit == TERM_HOURS   ? INT32_MAX - 60 * urgency->term.n
-                                                    : 0;
+    int rank = urgency != NULL ? measure_urgency(urgency) : 0;
     arena_fini(&arena);
     return rank;
 }
@@ -413,13 +444,17 @@ enum reason merged_find_objection(struct store *store, const char *ticket, const
 {
     struct request_ties own, other;
     enum reason reason = find_own_objection(store, ticket, &own);
-    if (reason == REASON_NONE) {
-        reason = own.is_with_others       ? REASON_WITH_OUTSIDER
-                 : own.agreed_until > now ? REASON_VISIT_AGREED
-                                          : REASON_NONE;
-    }
-    if (reason != REASON_NONE || into == NULL) {
+    if (reason != REASON_NONE) {
         return reason;
+    }
+    if (own.is_with_others) {
+        return REASON_WITH_OUTSIDER;
+    }
+    if (own.agreed_until > now) {
+        return REASON_VISIT_AGREED;
+    }
+    if (into == NULL) {
+        return REASON_NONE;
     }
     reason = find_own_objection(store, into, &other);
     if (reason != REASON_NONE) {

@@ -89,13 +89,22 @@ enum reason reclassify_find_objection(struct store *store, const char *ticket,
         return REASON_UNKNOWN_KIND;
     }
     bool is_discreet = request_is_discreet(catalogue, to);
-    return str_equal(to->id, ties.kind)                               ? REASON_NOT_ALLOWED_NOW
-           : request_kind_has_own_course(catalogue, to, ties.station) ? REASON_OWN_COURSE
-           : shows_more(store, ticket, to, is_picked)                 ? REASON_SHOWS_MORE
-           : is_discreet && ties.is_sighting                          ? REASON_OWN_COURSE
-           : is_discreet && ties.is_merged                            ? REASON_NOT_ALIKE
-           : is_discreet && ties.is_with_others                       ? REASON_WITH_OUTSIDER
-                                                                      : REASON_NONE;
+    if (str_equal(to->id, ties.kind)) {
+        return REASON_NOT_ALLOWED_NOW;
+    }
+    if (request_kind_has_own_course(catalogue, to, ties.station)) {
+        return REASON_OWN_COURSE;
+    }
+    if (shows_more(store, ticket, to, is_picked)) {
+        return REASON_SHOWS_MORE;
+    }
+    if (is_discreet && ties.is_sighting) {
+        return REASON_OWN_COURSE;
+    }
+    if (is_discreet && ties.is_merged) {
+        return REASON_NOT_ALIKE;
+    }
+    return is_discreet && ties.is_with_others ? REASON_WITH_OUTSIDER : REASON_NONE;
 }
 
 /* ---- the op ---- */

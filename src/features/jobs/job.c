@@ -171,7 +171,10 @@ struct job_return job_find_return(const struct job *job, instant now)
 enum job_why job_find_why(const struct job *job, instant now)
 {
     struct job_return back = job_find_return(job, now);
-    return back.at <= now ? back.why : job->untold_op != 0 ? JOB_WHY_UNTOLD : JOB_WHY_NONE;
+    if (back.at <= now) {
+        return back.why;
+    }
+    return job->untold_op != 0 ? JOB_WHY_UNTOLD : JOB_WHY_NONE;
 }
 
 bool job_may_name_time(const struct job *job, instant now)
@@ -251,9 +254,10 @@ bool job_may_pass(struct store *store, const char *ticket)
 /* Whoever answers the telephone may note what the party says. */
 enum right job_right(enum op_kind kind)
 {
-    return kind == OP_JOB_PASS || kind == OP_JOB_RECALL ? RIGHT_PASS
-           : kind == OP_JOB_SHOW                        ? RIGHT_OPEN_REQUEST
-                                                        : RIGHT_JOT;
+    if (kind == OP_JOB_PASS || kind == OP_JOB_RECALL) {
+        return RIGHT_PASS;
+    }
+    return kind == OP_JOB_SHOW ? RIGHT_OPEN_REQUEST : RIGHT_JOT;
 }
 
 /* ---- writing ---- */

@@ -69,10 +69,13 @@ static enum reason object_to_party(struct application *a, const char *station)
     if (has_party && !job_has_partner(a->store, party, station)) {
         return REASON_NOT_ALLOWED_NOW;
     }
-    return a->body.to[0] == '\0' ? REASON_NONE
-           : !member_find(a->store, a->body.to, &to) || !to.is_active
-               ? REASON_NOT_ALLOWED_NOW
-               : right_to_have(a->store, a->body.ticket, &to);
+    if (a->body.to[0] == '\0') {
+        return REASON_NONE;
+    }
+    if (!member_find(a->store, a->body.to, &to) || !to.is_active) {
+        return REASON_NOT_ALLOWED_NOW;
+    }
+    return right_to_have(a->store, a->body.ticket, &to);
 }
 
 /* The op must name the job that it replaces, so that two clerks do not undo each other unawares. */
@@ -87,6 +90,17 @@ static enum reason object_to_passing(struct application *a, const char *station,
     }
     a->verdict.until = job_answer_by(a->judged_at, due_at, row_int(a->body.json, "answer_s"));
     return object_to_party(a, station);
+}
+
+static enum reason object_to_photo(struct application *a, const struct job *job)
+{
+    if (!a->op->has_envelope) {
+        return REASON_BAD_BODY;
+    }
+    int64_t photos = db_int(a->store->db, 0,
+                            "SELECT count(*) FROM request_photo WHERE ticket = ?1 AND step = ?2",
+                            "si", job->ticket, job->finish_op);
+    return photos >= REQUEST_PHOTOS_MAX ? REASON_NOT_ALLOWED_NOW : REASON_NONE;
 }
 
 static enum reason object_to_step(struct application *a, struct arena *arena)
@@ -117,12 +131,7 @@ static enum reason object_to_step(struct application *a, struct arena *arena)
     case OP_JOB_LOOK:
         return job_may_see_contact(a->store, &job) ? REASON_NONE : REASON_NOT_ALLOWED_NOW;
     case OP_JOB_PHOTO:
-        return !a->op->has_envelope ? REASON_BAD_BODY
-               : db_int(a->store->db, 0,
-                        "SELECT count(*) FROM request_photo WHERE ticket = ?1 AND step = ?2", "si",
-                        job.ticket, job.finish_op) >= REQUEST_PHOTOS_MAX
-                   ? REASON_NOT_ALLOWED_NOW
-                   : REASON_NONE;
+        return object_to_photo(a, &job);
     default:
         return REASON_NONE;
     }
@@ -140,10 +149,14 @@ static enum reason find_objection(struct application *a, struct arena *arena)
     const char *station = arena_strdup(arena, query_text(row, 0));
     instant due_at = query_int(row, 1);
     query_end(row);
-    return !right_holds(a, job_right(a->kind), a->body.ticket) ? REASON_NO_RIGHT
-           : !is_well_formed(a)                                ? REASON_BAD_BODY
-           : a->kind == OP_JOB_PASS ? object_to_passing(a, station, due_at, arena)
-                                    : object_to_step(a, arena);
+    if (!right_holds(a, job_right(a->kind), a->body.ticket)) {
+        return REASON_NO_RIGHT;
+    }
+    if (!is_well_formed(a)) {
+        return REASON_BAD_BODY;
+    }
+    return a->kind == OP_JOB_PASS ? object_to_passing(a, station, due_at, arena)
+                                  : object_to_step(a, arena);
 }
 
 static void decide(struct application *a)
@@ -359,10 +372,10 @@ static void forget_texts(struct store *store, int64_t op, const json_t *body)
 }
 
 #define TYPED(name, texts)                                                                         \
-    {                                                                                              \
-        .kind = OP_JOB_##name, .members = (texts), .kept_until = request_words_find_end,           \
-        .forget = forget_texts                                                                     \
-    }
+    {.kind = OP_JOB_##name,                                                                        \
+     .members = (texts),                                                                           \
+     .kept_until = request_words_find_end,                                                         \
+     .forget = forget_texts}
 static const struct typed_row typed[] = {
     TYPED(PASS, "desk words"),
     TYPED(SHOW, "words"),

@@ -67,7 +67,8 @@ instant job_answer_by(instant now, instant due_at, int64_t answer_s)
         return now + answer_s;
     }
     instant quarter = (due_at - now) / 4;
-    return now + (quarter < ANSWER_LEAST_S  ? ANSWER_LEAST_S
-                  : quarter > ANSWER_MOST_S ? ANSWER_MOST_S
-                                            : quarter);
+    if (quarter < ANSWER_LEAST_S) {
+        return now + ANSWER_LEAST_S;
+    }
+    return now + (quarter > ANSWER_MOST_S ? ANSWER_MOST_S : quarter);
 }

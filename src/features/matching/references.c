@@ -23,9 +23,10 @@ static const char *find_pages(const struct reference_target *target)
 {
     const struct matching *matching = catalogue_find_matching(target->catalogue, target->station);
     bool is_job = str_equal(target->id, "job");
-    return matching == NULL || (is_job && matching->jobs.days == 0)
-               ? NULL
-               : text_get(target->lang, is_job ? MSG_MATCHING_JOBS : MSG_MATCHING_TITLE);
+    if (matching == NULL || (is_job && matching->jobs.days == 0)) {
+        return NULL;
+    }
+    return text_get(target->lang, is_job ? MSG_MATCHING_JOBS : MSG_MATCHING_TITLE);
 }
 
 #define OFFER_STANDS " WHERE o.is_ended = 0 AND o.until > ?1 GROUP BY 1, 2"
