@@ -4,6 +4,7 @@
 #include "core/domain/rules_version.h"
 #include "core/store/internal.h"
 #include "features/lending/loan_item.h"
+#include "lib/db/columns.h"
 
 /* The act t is the latest one about the item c.thing, and h is its first loan. */
 #define LAST_AND_FIRST                                                                             \
@@ -13,21 +14,30 @@
     " WHERE l.thing = c.thing AND l.thing <> '' AND l.act = 'lent' ORDER BY l.at, l.op LIMIT 1)"   \
     " WHERE t.act IN('back','broken')"
 
+#define AWAY_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(AWAY_COLUMN_GROUP, "t.grp")                                                              \
+    NEXT(AWAY_COLUMN_CODE, "t.thing")                                                              \
+    NEXT(AWAY_COLUMN_HOME, "h.station")                                                            \
+    NEXT(AWAY_COLUMN_LIES_AT, "t.station")                                                         \
+    NEXT(AWAY_COLUMN_N, "1")
+enum { COLUMNS_NUMBERED(AWAY_COLUMNS) };
+#define SELECT_AWAY "SELECT " COLUMNS_SQL(AWAY_COLUMNS)
+
 static struct away_item read_item(struct query *query, struct arena *arena)
 {
-    return (struct away_item){.group = arena_strdup(arena, query_text(query, 0)),
-                              .code = arena_strdup(arena, query_text(query, 1)),
-                              .home = arena_strdup(arena, query_text(query, 2)),
-                              .lies_at = arena_strdup(arena, query_text(query, 3)),
-                              .n = query_int(query, 4)};
+    return (struct away_item){.group = arena_strdup(arena, query_text(query, AWAY_COLUMN_GROUP)),
+                              .code = arena_strdup(arena, query_text(query, AWAY_COLUMN_CODE)),
+                              .home = arena_strdup(arena, query_text(query, AWAY_COLUMN_HOME)),
+                              .lies_at =
+                                  arena_strdup(arena, query_text(query, AWAY_COLUMN_LIES_AT)),
+                              .n = query_int(query, AWAY_COLUMN_N)};
 }
 
 struct away_item away_find(struct store *store, const char *code, struct arena *arena)
 {
-    struct query *query = db_query(store->db,
-                                   "SELECT t.grp, t.thing, h.station, t.station, 1"
-                                   " FROM (SELECT CAST(?1 AS TEXT) AS thing) AS c" LAST_AND_FIRST,
-                                   "s", code);
+    struct query *query = db_query(
+        store->db, SELECT_AWAY " FROM (SELECT CAST(?1 AS TEXT) AS thing) AS c" LAST_AND_FIRST, "s",
+        code);
     struct away_item item =
         query_next(query) ? read_item(query, arena) : (struct away_item){"", code, "", "", .n = 0};
     query_end(query);
@@ -65,9 +75,8 @@ const struct away_item *away_list(struct store *store, const char *station, stru
         store->db,
         "WITH RECURSIVE c(thing) AS (SELECT min(f.thing) FROM thing_act f WHERE f.thing <> ''"
         " AND f.thing > '' UNION ALL SELECT (SELECT min(f.thing) FROM thing_act f"
-        " WHERE f.thing <> '' AND f.thing > c.thing) FROM c WHERE c.thing IS NOT NULL)"
-        " SELECT t.grp, t.thing, h.station, t.station, 1 FROM c" LAST_AND_FIRST
-        " AND h.station <> t.station"
+        " WHERE f.thing <> '' AND f.thing > c.thing) FROM c WHERE c.thing IS NOT NULL) " SELECT_AWAY
+        " FROM c" LAST_AND_FIRST " AND h.station <> t.station"
         " UNION ALL SELECT grp, '', '', station, n FROM stock WHERE n > 0 ORDER BY 1, 2, 4",
         "");
     while (query_next(query)) {

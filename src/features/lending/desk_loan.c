@@ -10,6 +10,7 @@
 #include "features/lending/due.h"
 #include "features/lending/loan_item.h"
 #include "features/lending/loan_list.h"
+#include "lib/db/columns.h"
 
 /* ---- lending and taking back ---- */
 
@@ -74,10 +75,13 @@ static bool may_return(struct application *a, const struct thing_said *said)
 
 enum reason desk_loan_object(struct application *a, const struct thing_said *said)
 {
-    return !desk_loan_may_help(a, said->station) ? REASON_NO_RIGHT
-           : a->kind == OP_LEND                  ? object_to_loan(a, said)
-           : may_return(a, said)                 ? REASON_NONE
-                                                 : REASON_NOT_ALLOWED_NOW;
+    if (!desk_loan_may_help(a, said->station)) {
+        return REASON_NO_RIGHT;
+    }
+    if (a->kind == OP_LEND) {
+        return object_to_loan(a, said);
+    }
+    return may_return(a, said) ? REASON_NONE : REASON_NOT_ALLOWED_NOW;
 }
 
 /* ---- extending ---- */
@@ -178,24 +182,35 @@ static void read_stock_act(struct store *store, bool is_of_pc, struct desk_act *
     act->may_undo = is_of_pc && !act->is_undone && is_latest(store, act);
 }
 
+#define ACT_COLUMNS(FIRST, NEXT)                                                                   \
+    FIRST(ACT_COLUMN_OP, "n")                                                                      \
+    NEXT(ACT_COLUMN_KIND, "kind")                                                                  \
+    NEXT(ACT_COLUMN_KIOSK, "kiosk")                                                                \
+    NEXT(ACT_COLUMN_BODY, "body")                                                                  \
+    NEXT(ACT_COLUMN_VERDICT, "data")
+enum { COLUMNS_NUMBERED(ACT_COLUMNS) };
+#define SELECT_ACT "SELECT " COLUMNS_SQL(ACT_COLUMNS)
+
 bool desk_loan_read_act(struct store *store, const struct op_id *id, instant now,
                         struct desk_act *out)
 {
     *out = (struct desk_act){.op = 0};
     struct query *query = db_query(
         store->db,
-        "SELECT n, kind, kiosk, body, data FROM op WHERE id = ?1 AND code = 'accepted' AND"
+        SELECT_ACT
+        " FROM op WHERE id = ?1 AND code = 'accepted' AND"
         " kind IN('lend', 'return', 'count', 'move', 'forgive', 'loan_extend', 'loan_undo')",
         "b", id->bytes, sizeof id->bytes);
-    if (!query_next(query) || verdict_from_json(query_text(query, 4), &out->verdict) != OK) {
+    if (!query_next(query) ||
+        verdict_from_json(query_text(query, ACT_COLUMN_VERDICT), &out->verdict) != OK) {
         query_end(query);
         return false;
     }
-    json_t *body = json_loads(query_text(query, 3), 0, NULL);
-    out->op = query_int(query, 0);
-    out->kind = (enum op_kind)op_kind_parse(query_text(query, 1));
-    bool is_of_pc = is_made_at_pc(store, query_text(query, 2), row_text(body, "station"),
-                                  row_text(body, "helper"));
+    json_t *body = json_loads(query_text(query, ACT_COLUMN_BODY), 0, NULL);
+    out->op = query_int(query, ACT_COLUMN_OP);
+    out->kind = (enum op_kind)op_kind_parse(query_text(query, ACT_COLUMN_KIND));
+    bool is_of_pc = is_made_at_pc(store, query_text(query, ACT_COLUMN_KIOSK),
+                                  row_text(body, "station"), row_text(body, "helper"));
     query_end(query);
     (void)str_copy(out->ticket, sizeof out->ticket, row_text(body, "ticket"));
     (void)str_copy(out->said.station, sizeof out->said.station,
@@ -215,15 +230,25 @@ bool desk_loan_read_act(struct store *store, const struct op_id *id, instant now
 
 /* ---- undoing ---- */
 
-static void decide_undo(struct application *a)
+static enum reason object_to_undo(struct application *a)
 {
     struct desk_act act;
     bool is_known = desk_loan_read_act(a->store, &a->body.op, a->judged_at, &act);
-    verdict_set_by_hub(a, !is_hub(a->store)                        ? REASON_NONE
-                          : !is_known                              ? REASON_NOT_ALLOWED_NOW
-                          : !thing_may_handle(a, act.said.station) ? REASON_NO_RIGHT
-                          : !act.may_undo                          ? REASON_NOT_ALLOWED_NOW
-                                                                   : REASON_NONE);
+    if (!is_hub(a->store)) {
+        return REASON_NONE;
+    }
+    if (!is_known) {
+        return REASON_NOT_ALLOWED_NOW;
+    }
+    if (!thing_may_handle(a, act.said.station)) {
+        return REASON_NO_RIGHT;
+    }
+    return act.may_undo ? REASON_NONE : REASON_NOT_ALLOWED_NOW;
+}
+
+static void decide_undo(struct application *a)
+{
+    verdict_set_by_hub(a, object_to_undo(a));
 }
 
 static void forget_loan(struct application *a, const struct desk_act *act)

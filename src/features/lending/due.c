@@ -24,8 +24,11 @@ instant loan_find_due(const struct catalogue *catalogue, const char *station,
         }
     }
     instant last = instant_of_day(day_of_instant(opens_at), DAY_S - MINUTE_S);
-    return opens_at == 0 ? due_at
-           : term->days > 0 || opens_at >= last
-               ? last
-               : presence_find_span(catalogue, found, aspect, opens_at, last).until;
+    if (opens_at == 0) {
+        return due_at;
+    }
+    if (term->days > 0 || opens_at >= last) {
+        return last;
+    }
+    return presence_find_span(catalogue, found, aspect, opens_at, last).until;
 }

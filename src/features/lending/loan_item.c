@@ -132,9 +132,10 @@ int32_t loan_item_expected_delta(struct store *store, const struct thing_said *s
 {
     if (said->thing[0] != '\0') {
         struct loan_item item = loan_item_read(store, said->group, said->thing);
-        return thing_delta(said->act, item.is_out      ? THING_LENT
-                                      : item.is_broken ? THING_BROKEN
-                                                       : THING_BACK);
+        if (item.is_out) {
+            return thing_delta(said->act, THING_LENT);
+        }
+        return thing_delta(said->act, item.is_broken ? THING_BROKEN : THING_BACK);
     }
     if (said->act != THING_BACK) {
         return thing_delta_counted(said->act) * said->n;

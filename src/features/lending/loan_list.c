@@ -4,11 +4,24 @@
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"
 #include "features/lending/shelf_rows.h"
+#include "lib/db/columns.h"
 
-#define LOAN_COLUMNS                                                                               \
-    "SELECT l.op, l.ticket, l.station, l.grp, l.thing, l.lent_at, l.due_at,"                       \
-    " coalesce(l.returned_at, 0), l.is_lost, l.is_forgiven, (SELECT count(*) FROM envelope e"      \
-    " WHERE e.op = l.op AND e.contact IS NOT NULL) FROM loan l"
+#define LOAN_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(LOAN_COLUMN_OP, "l.op")                                                                  \
+    NEXT(LOAN_COLUMN_TICKET, "l.ticket")                                                           \
+    NEXT(LOAN_COLUMN_STATION, "l.station")                                                         \
+    NEXT(LOAN_COLUMN_GROUP, "l.grp")                                                               \
+    NEXT(LOAN_COLUMN_CODE, "l.thing")                                                              \
+    NEXT(LOAN_COLUMN_LENT_AT, "l.lent_at")                                                         \
+    NEXT(LOAN_COLUMN_DUE_AT, "l.due_at")                                                           \
+    NEXT(LOAN_COLUMN_RETURNED_AT, "coalesce(l.returned_at, 0)")                                    \
+    NEXT(LOAN_COLUMN_IS_LOST, "l.is_lost")                                                         \
+    NEXT(LOAN_COLUMN_IS_FORGIVEN, "l.is_forgiven")                                                 \
+    NEXT(LOAN_COLUMN_HAS_PHONE,                                                                    \
+         "(SELECT count(*) FROM envelope e WHERE e.op = l.op AND e.contact IS NOT NULL)")
+enum { COLUMNS_NUMBERED(LOAN_COLUMNS) };
+
+#define SELECT_LOANS "SELECT " COLUMNS_SQL(LOAN_COLUMNS) " FROM loan l"
 #define OPEN_AT_STATION                                                                            \
     " WHERE l.station = ?1 AND l.returned_at IS NULL AND l.is_lost = 0 AND (l.thing <> '' OR"      \
     " l.due_at > coalesce((SELECT s.counted_at FROM stock s WHERE s.station = ?1"                  \
@@ -22,18 +35,18 @@ static bool read_next(struct query *query, struct loan_row *out)
     if (!query_next(query)) {
         return false;
     }
-    *out = (struct loan_row){.op = query_int(query, 0),
-                             .lent_at = query_int(query, 5),
-                             .due_at = query_int(query, 6),
-                             .returned_at = query_int(query, 7),
-                             .is_lost = query_int(query, 8) != 0,
-                             .is_forgiven = query_int(query, 9) != 0,
-                             .has_phone = query_int(query, 10) != 0,
+    *out = (struct loan_row){.op = query_int(query, LOAN_COLUMN_OP),
+                             .lent_at = query_int(query, LOAN_COLUMN_LENT_AT),
+                             .due_at = query_int(query, LOAN_COLUMN_DUE_AT),
+                             .returned_at = query_int(query, LOAN_COLUMN_RETURNED_AT),
+                             .is_lost = query_int(query, LOAN_COLUMN_IS_LOST) != 0,
+                             .is_forgiven = query_int(query, LOAN_COLUMN_IS_FORGIVEN) != 0,
+                             .has_phone = query_int(query, LOAN_COLUMN_HAS_PHONE) != 0,
                              .n = 1};
-    (void)str_copy(out->ticket, sizeof out->ticket, query_text(query, 1));
-    (void)str_copy(out->station, sizeof out->station, query_text(query, 2));
-    (void)str_copy(out->group, sizeof out->group, query_text(query, 3));
-    (void)str_copy(out->code, sizeof out->code, query_text(query, 4));
+    (void)str_copy(out->ticket, sizeof out->ticket, query_text(query, LOAN_COLUMN_TICKET));
+    (void)str_copy(out->station, sizeof out->station, query_text(query, LOAN_COLUMN_STATION));
+    (void)str_copy(out->group, sizeof out->group, query_text(query, LOAN_COLUMN_GROUP));
+    (void)str_copy(out->code, sizeof out->code, query_text(query, LOAN_COLUMN_CODE));
     return true;
 }
 
@@ -46,13 +59,13 @@ static bool read_one(struct query *query, struct loan_row *out)
 
 bool loan_list_find(struct store *store, const char *ticket, struct loan_row *out)
 {
-    return read_one(db_query(store->db, LOAN_COLUMNS " WHERE l.ticket = ?1", "s", ticket), out);
+    return read_one(db_query(store->db, SELECT_LOANS " WHERE l.ticket = ?1", "s", ticket), out);
 }
 
 bool loan_list_find_code(struct store *store, const char *code, struct loan_row *out)
 {
     return read_one(db_query(store->db,
-                             LOAN_COLUMNS " WHERE l.returned_at IS NULL AND l.op = (SELECT t.op"
+                             SELECT_LOANS " WHERE l.returned_at IS NULL AND l.op = (SELECT t.op"
                                           " FROM thing_act t WHERE t.thing = ?1 AND t.thing <> ''"
                                           " AND t.act = 'lent' ORDER BY t.at DESC, t.op DESC"
                                           " LIMIT 1)",
@@ -63,7 +76,7 @@ bool loan_list_find_code(struct store *store, const char *code, struct loan_row 
 bool loan_list_find_counted(struct store *store, const char *group, struct loan_row *out)
 {
     return read_one(db_query(store->db,
-                             LOAN_COLUMNS
+                             SELECT_LOANS
                              " JOIN stock s ON s.station = l.station AND s.grp = l.grp"
                              " WHERE l.grp = ?1 AND l.returned_at IS NULL AND l.is_lost = 0"
                              " AND l.thing = '' AND l.due_at > s.counted_at"
@@ -91,7 +104,7 @@ size_t loan_list_open(struct store *store, const char *station, instant now, str
                                         "s", station);
     struct loan_row *rows = arena_array(arena, room + 1, sizeof *rows);
     struct query *query =
-        db_query(store->db, LOAN_COLUMNS OPEN_AT_STATION " ORDER BY l.due_at, l.op", "s", station);
+        db_query(store->db, SELECT_LOANS OPEN_AT_STATION " ORDER BY l.due_at, l.op", "s", station);
     while (n < room && read_next(query, &rows[n])) {
         struct loan_row *same = find_counted(rows, n, &rows[n], now);
         if (same != NULL) {

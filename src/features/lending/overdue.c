@@ -8,12 +8,22 @@
 #include "core/store/internal.h"
 #include "features/lending/loan_list.h"
 #include "features/lending/shelf_text.h"
+#include "lib/db/columns.h"
 
 enum { PHONE_SHOWN_S = 10 * MINUTE_S };
 
-#define LOAN_COLUMNS                                                                               \
-    "SELECT op, ticket, station, grp, thing, lent_at, due_at,"                                     \
-    " returned_at IS NOT NULL OR is_lost <> 0 FROM loan"
+#define LOAN_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(LOAN_COLUMN_OP, "op")                                                                    \
+    NEXT(LOAN_COLUMN_TICKET, "ticket")                                                             \
+    NEXT(LOAN_COLUMN_STATION, "station")                                                           \
+    NEXT(LOAN_COLUMN_GROUP, "grp")                                                                 \
+    NEXT(LOAN_COLUMN_CODE, "thing")                                                                \
+    NEXT(LOAN_COLUMN_LENT_AT, "lent_at")                                                           \
+    NEXT(LOAN_COLUMN_DUE_AT, "due_at")                                                             \
+    NEXT(LOAN_COLUMN_IS_OVER, "returned_at IS NOT NULL OR is_lost <> 0")
+enum { COLUMNS_NUMBERED(LOAN_COLUMNS) };
+
+#define SELECT_LOANS "SELECT " COLUMNS_SQL(LOAN_COLUMNS) " FROM loan"
 /* Only items with a code have a borrower: nobody knows whose umbrella is still out. */
 #define OVERDUE_AT_STATION                                                                         \
     " WHERE station = ?1 AND due_at < ?2 AND returned_at IS NULL AND is_lost = 0 AND thing <> ''"
@@ -27,20 +37,20 @@ struct loan {
 
 static struct loan read_loan(struct query *query)
 {
-    struct loan loan = {.op = query_int(query, 0),
-                        .lent_at = query_int(query, 5),
-                        .due_at = query_int(query, 6),
-                        .is_over = query_int(query, 7) != 0};
-    str_copy(loan.ticket, sizeof loan.ticket, query_text(query, 1));
-    str_copy(loan.station, sizeof loan.station, query_text(query, 2));
-    str_copy(loan.group, sizeof loan.group, query_text(query, 3));
-    str_copy(loan.code, sizeof loan.code, query_text(query, 4));
+    struct loan loan = {.op = query_int(query, LOAN_COLUMN_OP),
+                        .lent_at = query_int(query, LOAN_COLUMN_LENT_AT),
+                        .due_at = query_int(query, LOAN_COLUMN_DUE_AT),
+                        .is_over = query_int(query, LOAN_COLUMN_IS_OVER) != 0};
+    str_copy(loan.ticket, sizeof loan.ticket, query_text(query, LOAN_COLUMN_TICKET));
+    str_copy(loan.station, sizeof loan.station, query_text(query, LOAN_COLUMN_STATION));
+    str_copy(loan.group, sizeof loan.group, query_text(query, LOAN_COLUMN_GROUP));
+    str_copy(loan.code, sizeof loan.code, query_text(query, LOAN_COLUMN_CODE));
     return loan;
 }
 
 static bool find_loan(struct store *store, const char *ticket, struct loan *out)
 {
-    struct query *query = db_query(store->db, LOAN_COLUMNS " WHERE ticket = ?1", "s", ticket);
+    struct query *query = db_query(store->db, SELECT_LOANS " WHERE ticket = ?1", "s", ticket);
     bool is_found = query_next(query);
     if (is_found) {
         *out = read_loan(query);
@@ -89,7 +99,7 @@ static const char *moment_of(struct ledger_call *call, instant at)
 static void show_list(struct ledger_call *call)
 {
     struct query *query =
-        db_query(call->store->db, LOAN_COLUMNS OVERDUE_AT_STATION " ORDER BY due_at, op", "si",
+        db_query(call->store->db, SELECT_LOANS OVERDUE_AT_STATION " ORDER BY due_at, op", "si",
                  call->station, call->now);
     size_t n = 0;
     ledger_title(call, LT(call, MSG_LOANS_TITLE), NULL);
