@@ -9,6 +9,7 @@
 #include "core/fleet/vitals.h"
 #include "core/store/internal.h"
 #include "core/store/measure_sql.h"
+#include "lib/db/columns.h"
 
 /* Returns the day of the kiosk's last use, and for how many days it has been unused. Days count
  * only until the hub last heard from the kiosk, which may have been used since. If the kiosk's
@@ -65,6 +66,15 @@ static void *keep(struct arena *arena, struct buf *list, size_t size, size_t *n)
     return kept;
 }
 
+#define KIOSK_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(KIOSK_COLUMN_ID, "k.id")                                                                 \
+    NEXT(KIOSK_COLUMN_IS_ACTIVE, "CAST(k.state = 'active' AS INTEGER)")                            \
+    NEXT(KIOSK_COLUMN_WHAT, "u.what")                                                              \
+    NEXT(KIOSK_COLUMN_DAY, "u.day")                                                                \
+    NEXT(KIOSK_COLUMN_SUM, "sum(u.n)")
+enum { COLUMNS_NUMBERED(KIOSK_COLUMNS) };
+#define SELECT_KIOSKS "SELECT " COLUMNS_SQL(KIOSK_COLUMNS)
+
 static void read_kiosks(const struct reading *reading)
 {
     const struct use_question *question = reading->question;
@@ -73,23 +83,24 @@ static void read_kiosks(const struct reading *reading)
     struct use_kiosk *kiosk = NULL;
     struct query *query = db_query(
         question->store->db,
-        "SELECT k.id, CAST(k.state = 'active' AS INTEGER), u.what, u.day, sum(u.n) FROM kiosk k"
-        " LEFT JOIN use_count u ON u.kiosk = k.id AND u.day >= ?2 AND u.day <= ?3"
-        " AND u.what IN('visits', 'seconds', 'prints', 'missed')"
-        " WHERE k.station = ?1 AND (k.state = 'active' OR u.day IS NOT NULL)"
-        " GROUP BY k.number, k.id, k.state, u.what, u.day ORDER BY k.number, k.id",
+        SELECT_KIOSKS " FROM kiosk k"
+                      " LEFT JOIN use_count u ON u.kiosk = k.id AND u.day >= ?2 AND u.day <= ?3"
+                      " AND u.what IN('visits', 'seconds', 'prints', 'missed')"
+                      " WHERE k.station = ?1 AND (k.state = 'active' OR u.day IS NOT NULL)"
+                      " GROUP BY k.number, k.id, k.state, u.what, u.day ORDER BY k.number, k.id",
         "sii", out->station->id, (int64_t)question->first, (int64_t)question->last);
     while (query_next(query)) {
-        if (kiosk == NULL || !str_equal(kiosk->id, query_text(query, 0))) {
-            struct use_kiosk next = {.id = arena_strdup(reading->arena, query_text(query, 0)),
-                                     .is_active = query_int(query, 1) != 0};
+        if (kiosk == NULL || !str_equal(kiosk->id, query_text(query, KIOSK_COLUMN_ID))) {
+            struct use_kiosk next = {
+                .id = arena_strdup(reading->arena, query_text(query, KIOSK_COLUMN_ID)),
+                .is_active = query_int(query, KIOSK_COLUMN_IS_ACTIVE) != 0};
             buf_append(&list, &next, sizeof next);
             kiosk = (struct use_kiosk *)(void *)(list.data + list.len) - 1;
         }
-        if (!query_is_null(query, 2)) {
-            enum use_what what = use_parse_what(query_text(query, 2));
-            int64_t n = query_int(query, 4);
-            int64_t *visits = &out->visits[query_int(query, 3) - question->first];
+        if (!query_is_null(query, KIOSK_COLUMN_WHAT)) {
+            enum use_what what = use_parse_what(query_text(query, KIOSK_COLUMN_WHAT));
+            int64_t n = query_int(query, KIOSK_COLUMN_SUM);
+            int64_t *visits = &out->visits[query_int(query, KIOSK_COLUMN_DAY) - question->first];
             kiosk->totals[what] += n;
             kiosk->days += what == USE_SECONDS;
             *visits = (*visits < 0 ? 0 : *visits) + (what == USE_VISITS ? n : 0);
@@ -183,6 +194,15 @@ static void read_things(const struct reading *reading)
     "CASE WHEN (o.body ->> 'via') = 'phone' THEN 1 WHEN (o.body ->> 'via') = 'api' THEN 3"         \
     " WHEN o.helper <> '' OR o.kiosk = 'hub' THEN 2 ELSE 0 END"
 
+#define WAY_COLUMNS(FIRST, NEXT)                                                                   \
+    FIRST(WAY_COLUMN_IS_REQUEST, "x.is_request")                                                   \
+    NEXT(WAY_COLUMN_PROGRAMME, "x.programme")                                                      \
+    NEXT(WAY_COLUMN_WAY, "x.way")                                                                  \
+    NEXT(WAY_COLUMN_STATION, "x.station")                                                          \
+    NEXT(WAY_COLUMN_COUNT, "count(*)")
+enum { COLUMNS_NUMBERED(WAY_COLUMNS) };
+#define SELECT_WAYS "SELECT " COLUMNS_SQL(WAY_COLUMNS)
+
 /* Counts how many of the station's requests and bookings were made at a kiosk, by phone and at the
  * desk. A booking of several dates counts once. A booking made on the hub has no kiosk, so it
  * counts for the station recorded with the operation, or else for the booked event's station. */
@@ -192,7 +212,8 @@ static void read_ways(const struct reading *reading)
     const char *station = reading->out->station->id;
     struct query *query = db_query(
         question->store->db,
-        "SELECT x.is_request, x.programme, x.way, x.station, count(*) FROM ("
+        SELECT_WAYS
+        " FROM ("
         "SELECT 1 AS is_request, r.kind AS programme, " WAY " AS way, ?1 AS station"
         " FROM request r JOIN op o ON o.n = r.op WHERE r.kiosk" KIOSKS
         " AND r.filed_at >= ?2 AND r.filed_at < ?3"
@@ -207,13 +228,15 @@ static void read_ways(const struct reading *reading)
         ") AS x GROUP BY x.is_request, x.programme, x.way, x.station",
         "sii", station, instant_of_day(question->first, 0), instant_of_day(question->last + 1, 0));
     while (query_next(query)) {
-        const char *programme = query_text(query, 1), *whose = query_text(query, 3);
+        const char *programme = query_text(query, WAY_COLUMN_PROGRAMME),
+                   *whose = query_text(query, WAY_COLUMN_STATION);
         const struct series *series = catalogue_find_bookable(reading->catalogue, programme);
-        int64_t way = query_int(query, 2);
+        int64_t way = query_int(query, WAY_COLUMN_WAY);
         if (way < USE_WAYS &&
             str_equal(whose[0] == '\0' && series != NULL ? series->station : whose, station) &&
-            !use_is_discreet(reading->catalogue, query_int(query, 0) != 0, programme)) {
-            reading->out->ways[way] += query_int(query, 4);
+            !use_is_discreet(reading->catalogue, query_int(query, WAY_COLUMN_IS_REQUEST) != 0,
+                             programme)) {
+            reading->out->ways[way] += query_int(query, WAY_COLUMN_COUNT);
         }
     }
 }

@@ -51,7 +51,12 @@ void missed_words_list_op(struct application *a, instant at)
 {
     char own[KIOSK_ID_SIZE];
     bool is_dismissal = a->kind == OP_SEARCH_DISMISS;
-    const char *station = is_dismissal ? a->body.station : station_of_op(a, own) ? own : "";
+    const char *station = "";
+    if (is_dismissal) {
+        station = a->body.station;
+    } else if (station_of_op(a, own)) {
+        station = own;
+    }
     db_run(a->store->db,
            "INSERT INTO missed_words(op, station, at, is_dismissal) VALUES(?1, ?2, ?3, ?4)", "isii",
            a->n, station, at, (int64_t)is_dismissal);

@@ -12,6 +12,7 @@
 #include "core/content/diff/copy.h"
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
+#include "lib/db/columns.h"
 
 /* The page that lists visitors' unanswered searches decrypts at most this many of the newest ones.
  * That takes about a second. */
@@ -47,23 +48,32 @@ static json_t *open_sealed(const struct hub_keys *keys, const json_t *hex)
                : NULL;
 }
 
+#define USE_COLUMNS(FIRST, NEXT)                                                                   \
+    FIRST(USE_COLUMN_OP, "m.op")                                                                   \
+    NEXT(USE_COLUMN_AT, "m.at")                                                                    \
+    NEXT(USE_COLUMN_IS_DISMISSAL, "m.is_dismissal")                                                \
+    NEXT(USE_COLUMN_STATION, "m.station")                                                          \
+    NEXT(USE_COLUMN_BOX, "e.box")
+enum { COLUMNS_NUMBERED(USE_COLUMNS) };
+#define SELECT_USES "SELECT " COLUMNS_SQL(USE_COLUMNS)
+
 static void read_uses(const struct ledger_asker *reader, struct arena *arena, struct buf *uses)
 {
-    struct query *query =
-        db_query(reader->store->db,
-                 "SELECT m.op, m.at, m.is_dismissal, m.station, e.box FROM missed_words m"
-                 " JOIN envelope e ON e.op = m.op WHERE m.station IN"
-                 " (SELECT station FROM kiosk WHERE ?1 = '' OR station = ?1) AND m.at > ?2"
-                 " ORDER BY m.at DESC, m.op DESC LIMIT ?3",
-                 "sii", reader->member->station, reader->now - MISSED_WORDS_DAYS * (instant)DAY_S,
-                 (int64_t)OPENED_MAX);
+    struct query *query = db_query(
+        reader->store->db,
+        SELECT_USES " FROM missed_words m"
+                    " JOIN envelope e ON e.op = m.op WHERE m.station IN"
+                    " (SELECT station FROM kiosk WHERE ?1 = '' OR station = ?1) AND m.at > ?2"
+                    " ORDER BY m.at DESC, m.op DESC LIMIT ?3",
+        "sii", reader->member->station, reader->now - MISSED_WORDS_DAYS * (instant)DAY_S,
+        (int64_t)OPENED_MAX);
     for (size_t opened_n = 0; query_next(query); opened_n++) {
         size_t len = 0;
-        const unsigned char *box = query_blob(query, 4, &len);
-        struct use use = {.op = query_int(query, 0),
-                          .at = query_int(query, 1),
-                          .is_dismissal = query_int(query, 2) != 0,
-                          .station = arena_strdup(arena, query_text(query, 3))};
+        const unsigned char *box = query_blob(query, USE_COLUMN_BOX, &len);
+        struct use use = {.op = query_int(query, USE_COLUMN_OP),
+                          .at = query_int(query, USE_COLUMN_AT),
+                          .is_dismissal = query_int(query, USE_COLUMN_IS_DISMISSAL) != 0,
+                          .station = arena_strdup(arena, query_text(query, USE_COLUMN_STATION))};
         json_t *opened = len > 0 ? envelope_open_box(reader->keys, box, len) : NULL;
         const json_t *sealed = json_object_get(opened, MISSED_WORDS_SEALED);
         add_use(uses, use, opened, arena);
@@ -81,10 +91,13 @@ static int by_words(const void *a, const void *b)
 {
     const struct use *left = a, *right = b;
     int order = strcmp(left->words, right->words);
-    if (order == 0 && left->op == right->op) {
-        return left->index < right->index ? -1 : 1;
+    if (order != 0) {
+        return order;
     }
-    return order != 0 ? order : left->op < right->op ? -1 : 1;
+    if (left->op != right->op) {
+        return left->op < right->op ? -1 : 1;
+    }
+    return left->index < right->index ? -1 : 1;
 }
 
 static int by_visits(const void *a, const void *b)
