@@ -143,9 +143,12 @@ static bool confirms_job(struct application *a)
 static void hear_outcome(struct application *a, instant now)
 {
     if (a->kind == OP_WITHDRAW || a->kind == OP_DONE || a->kind == OP_REFUSE || confirms_job(a)) {
-        enum request_state state = a->kind == OP_WITHDRAW ? REQUEST_WITHDRAWN
-                                   : a->kind == OP_REFUSE ? REQUEST_REFUSED
-                                                          : REQUEST_DONE;
+        enum request_state state = REQUEST_DONE;
+        if (a->kind == OP_WITHDRAW) {
+            state = REQUEST_WITHDRAWN;
+        } else if (a->kind == OP_REFUSE) {
+            state = REQUEST_REFUSED;
+        }
         news_add_outcome(a->store, request_state_word(state), a->body.ticket, a->turn, a->judged_at,
                          now);
     }

@@ -75,6 +75,17 @@ static struct text place_of_kiosk(struct store *store, const struct alarm *alarm
                                        kiosk_name(store, arena, LANG_EN, alarm->kiosk))};
 }
 
+static enum incident_state find_alarm_state(const struct alarm *alarm)
+{
+    if (alarm->closed_at != 0) {
+        return INCIDENT_CLOSED;
+    }
+    if (alarm->taken_at == 0) {
+        return INCIDENT_WAITING;
+    }
+    return alarm->is_by_link ? INCIDENT_UNCONFIRMED : INCIDENT_TAKEN;
+}
+
 static bool read_alarm(struct store *store, struct arena *arena, struct incident *out)
 {
     struct alarm *alarm = arena_alloc(arena, sizeof *alarm);
@@ -84,10 +95,7 @@ static bool read_alarm(struct store *store, struct arena *arena, struct incident
     alarm->arrived_at = alarm_find_arrival(store, alarm);
     bool is_sos = alarm->kind[0] == '\0';
     out->station = alarm->station;
-    out->state = alarm->closed_at != 0  ? INCIDENT_CLOSED
-                 : alarm->taken_at == 0 ? INCIDENT_WAITING
-                 : alarm->is_by_link    ? INCIDENT_UNCONFIRMED
-                                        : INCIDENT_TAKEN;
+    out->state = find_alarm_state(alarm);
     out->is_urgent = true;
     out->kind = is_sos ? "sos" : alarm->kind;
     out->title = is_sos ? text_of_message(MSG_ESCALATION_SOS)
@@ -394,9 +402,11 @@ static void read_care(struct store *store, struct arena *arena, struct incident 
     out->is_urgent = true;
     out->kind = INCIDENT_CARE;
     out->title = text_of_message(out->doors > 0 ? MSG_FOLLOW_DOOR_TITLE : MSG_ESCALATION_CARE);
-    out->state = out->untaken > 0 ? INCIDENT_WAITING
-                 : out->count > 0 ? INCIDENT_TAKEN
-                                  : INCIDENT_CLOSED;
+    if (out->untaken > 0) {
+        out->state = INCIDENT_WAITING;
+    } else {
+        out->state = out->count > 0 ? INCIDENT_TAKEN : INCIDENT_CLOSED;
+    }
 }
 
 enum notification_priority incident_priority(const struct incident *incident)

@@ -158,11 +158,10 @@ static void send_end(const struct message_context *context, const struct inciden
     bool is_old = is_old_end(context->store, incident, ladder);
     const char *start = arena_printf(context->arena, "%s/%s/%" PRId64 "/end.%d.", incident->topic,
                                      incident->ref, ladder->at.began_at, (int)incident->state);
-    const char *key =
-        taken != NULL
-            ? arena_printf(context->arena, "%s%" PRId64, start, taken->taken_at)
-            : arena_printf(context->arena, "%s%s", start,
-                           incident->state == INCIDENT_UNCONFIRMED ? incident->staff : "");
+    const char *unconfirmed_by = incident->state == INCIDENT_UNCONFIRMED ? incident->staff : "";
+    const char *key = taken != NULL
+                          ? arena_printf(context->arena, "%s%" PRId64, start, taken->taken_at)
+                          : arena_printf(context->arena, "%s%s", start, unconfirmed_by);
     struct notification end = {.key = key,
                                .topic = topic_of_end(context, incident),
                                .ref = incident->ref,
@@ -206,10 +205,16 @@ static const char *post_follow_up(const struct message_context *context,
 
 instant ladder_wait_after(const struct escalation *settings, int64_t round)
 {
-    return (instant)MINUTE_S * (round < ROUND_MANAGER      ? settings->head_minutes
-                                : round < ROUND_NEIGHBOURS ? settings->neighbours_minutes
-                                : round < ROUND_HOURLY     ? settings->repeat_minutes
-                                                           : ESCALATION_MINUTES_MAX);
+    if (round < ROUND_MANAGER) {
+        return (instant)MINUTE_S * settings->head_minutes;
+    }
+    if (round < ROUND_NEIGHBOURS) {
+        return (instant)MINUTE_S * settings->neighbours_minutes;
+    }
+    if (round < ROUND_HOURLY) {
+        return (instant)MINUTE_S * settings->repeat_minutes;
+    }
+    return (instant)MINUTE_S * ESCALATION_MINUTES_MAX;
 }
 
 instant ladder_play_round(const struct message_context *context, const struct incident *incident,
