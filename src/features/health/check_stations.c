@@ -25,9 +25,10 @@ enum { UNTAKEN_S = 5 * MINUTE_S };
 
 enum health_level health_judge_sending(instant sent_at, instant failing_since, instant now)
 {
-    return failing_since != 0                                   ? HEALTH_PROBLEM
-           : sent_at < now - HEALTH_PROOF_DAYS * (instant)DAY_S ? HEALTH_WARNING
-                                                                : HEALTH_GOOD;
+    if (failing_since != 0) {
+        return HEALTH_PROBLEM;
+    }
+    return sent_at < now - HEALTH_PROOF_DAYS * (instant)DAY_S ? HEALTH_WARNING : HEALTH_GOOD;
 }
 
 static void say_unconfirmed(struct health *health, const struct channel *channel,
@@ -177,6 +178,17 @@ static bool is_closed(const struct health *health, const char *station)
     return on_duty_find_door(catalogue, station, health->now) == STATION_DOOR_SHUT;
 }
 
+static enum health_audience choose_audience(const char *trouble)
+{
+    if (str_equal(trouble, TROUBLE_OUTDATED)) {
+        return HEALTH_MANAGERS;
+    }
+    if (str_equal(trouble, "silent") || str_equal(trouble, "crashed")) {
+        return HEALTH_TECHNICIANS;
+    }
+    return HEALTH_NOBODY;
+}
+
 /* Adds a finding for one trouble of a kiosk. It is a problem if the kiosk cannot serve visitors,
  * and otherwise a warning. */
 static void add_trouble(void *ctx, const char *word, const char *tickets)
@@ -195,9 +207,7 @@ static void add_trouble(void *ctx, const char *word, const char *tickets)
     struct health_finding finding = {.level = is_problem ? HEALTH_PROBLEM : HEALTH_WARNING,
                                      .trouble = arena_strdup(health->arena, word),
                                      .remedy = health_say_help(word),
-                                     .audience = str_equal(word, TROUBLE_OUTDATED) ? HEALTH_MANAGERS
-                                                 : is_silent || has_crashed ? HEALTH_TECHNICIANS
-                                                                            : HEALTH_NOBODY,
+                                     .audience = choose_audience(word),
                                      .is_event = has_crashed};
     for (enum lang lang = 0; is_silent && lang < LANG_COUNT; lang++) {
         const char *advice =
