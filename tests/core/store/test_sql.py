@@ -85,6 +85,7 @@ STATUS_SQL = REQUEST_SQL.parents[1] / "store/records/request_status.h"
 # Headers whose macros use each other, or that lie outside the folders.
 TERMS = (REQUEST_SQL, STATUS_SQL, STATUS_SQL.with_name("promised.h"),
          REQUEST_SQL.parents[2] / "lib/db/columns.h",
+         REQUEST_SQL.parents[2] / "features/emergency/alarm_row.h",
          REQUEST_SQL.parents[2] / "features/lending/loan_item.h",
          REQUEST_SQL.parents[2] / "features/care/result.h",
          REQUEST_SQL.parents[2] / "core/domain/passed.h", REQUEST_SQL.with_name("booking_sql.h"),
