@@ -11,6 +11,7 @@
 #include "core/store/internal.h"
 #include "features/care/outcome.h"
 #include "features/residents/details.h"
+#include "lib/db/columns.h"
 
 enum { NAME_COLUMN = 1, FOUND_MOST = 60 };
 
@@ -29,6 +30,17 @@ static const char *shorten(struct ledger_call *call, const char *text)
     return n > FOUND_MOST ? LP(call, "%s…", cut) : cut;
 }
 
+#define ENTRY_COLUMNS(FIRST, NEXT)                                                                 \
+    FIRST(ENTRY_COLUMN_OP, "op")                                                                   \
+    NEXT(ENTRY_COLUMN_DAY, "day")                                                                  \
+    NEXT(ENTRY_COLUMN_WAY, "way")                                                                  \
+    NEXT(ENTRY_COLUMN_RESULT, "result")                                                            \
+    NEXT(ENTRY_COLUMN_BACK_ON, "back_on")                                                          \
+    NEXT(ENTRY_COLUMN_SAYS, "says")                                                                \
+    NEXT(ENTRY_COLUMN_LEAVES_ON, "leaves_on")
+enum { COLUMNS_NUMBERED(ENTRY_COLUMNS) };
+#define SELECT_ENTRIES "SELECT " COLUMNS_SQL(ENTRY_COLUMNS)
+
 /* The last entry. If it has no notes, those of the last visit follow with their day, so that a
  * daily call does not hide them. If it reached nobody, the day of the last contact follows, and
  * an absence that explains this takes its place. */
@@ -38,28 +50,28 @@ static struct outline_part read_last(struct ledger_call *call, const struct care
     bool is_contact = false, is_announcement = false;
     struct query *query = db_query(
         call->store->db,
-        "SELECT op, day, way, result, back_on, says, leaves_on FROM care_entry"
+        SELECT_ENTRIES
+        " FROM care_entry"
         " WHERE person = ?1 AND undone = ''"
         " AND result <> 'going' AND day >= ?2 ORDER BY day DESC, at DESC, turn DESC LIMIT 100",
         "si", one->file.person.id, (int64_t)day_of_instant(call->now) - CARE_REACH_DAYS);
     while (query_next(query)) {
-        int way = care_way_parse(query_text(query, 2));
-        int result = care_result_parse(query_text(query, 3));
+        int way = care_way_parse(query_text(query, ENTRY_COLUMN_WAY));
+        int result = care_result_parse(query_text(query, ENTRY_COLUMN_RESULT));
         bool is_visit = way == CARE_BY_VISIT && result == CARE_SEEN;
         if (way < 0 || result < 0 || (value.label != NULL && !is_visit)) {
             continue;
         }
-        const char *day = care_day_words(call, (day_number)query_int(query, 1));
-        const char *notes = shorten(call, care_read_notes(call, query_int(query, 0)));
+        const char *day = care_day_words(call, (day_number)query_int(query, ENTRY_COLUMN_DAY));
+        const char *notes = shorten(call, care_read_notes(call, query_int(query, ENTRY_COLUMN_OP)));
         if (value.label == NULL) {
-            value.label = care_join(
-                call, day,
-                care_say_report(call,
-                                (struct care_report){.way = (enum care_way)way,
-                                                     .result = (enum care_result)result,
-                                                     .says = care_says_parse(query_text(query, 5)),
-                                                     .trip = {(day_number)query_int(query, 6),
-                                                              (day_number)query_int(query, 4)}}));
+            struct care_report report = {
+                .way = (enum care_way)way,
+                .result = (enum care_result)result,
+                .says = care_says_parse(query_text(query, ENTRY_COLUMN_SAYS)),
+                .trip = {(day_number)query_int(query, ENTRY_COLUMN_LEAVES_ON),
+                         (day_number)query_int(query, ENTRY_COLUMN_BACK_ON)}};
+            value.label = care_join(call, day, care_say_report(call, report));
             if (care_absence_explains(&one->standing, result)) {
                 value.label = care_say_absence(call, &one->standing);
             }
@@ -151,11 +163,14 @@ void care_table_add_sought(struct ledger_call *call, struct care_case *one)
         .go = LP(call, "%s/%s", care_path(call, "enter", one), care_way_word(way))};
     care_case_open(call, one);
     struct care_case_words words = care_describe_case(call, one);
+    enum msg tag = MSG_CARE_NOT_LOOKED;
+    if (one->standing.taken_until != 0) {
+        tag = MSG_ESCALATION_TAG_TAKEN;
+    } else if (is_alert) {
+        tag = MSG_CARE_GO_NOW;
+    }
     care_table_add(call, one, row,
-                   (struct outline_part){.label = LT(call, one->standing.taken_until != 0
-                                                               ? MSG_ESCALATION_TAG_TAKEN
-                                                           : is_alert ? MSG_CARE_GO_NOW
-                                                                      : MSG_CARE_NOT_LOOKED),
+                   (struct outline_part){.label = LT(call, tag),
                                          .mark = is_alert ? OUTLINE_RED : OUTLINE_YELLOW},
                    is_alert ? words.causes : text_word(call->lang, "care_way", care_way_word(way)));
     if (is_alert && one->details != NULL && one->details->contact_phone[0] != '\0') {

@@ -205,10 +205,12 @@ static struct care_stop open_stop(const struct ledger_asker *asker,
     stop.door = resident->door;
     stop.phone = resident->details != NULL ? resident->details->phone : "";
     struct care_case_words words = care_describe_case(&call, resident);
-    stop.what = stop.state == CARE_STOP_ALERT ? words.causes : stop.what;
-    stop.advice = stop.state == CARE_STOP_ALERT ? words.advice
-                  : stop.advice != NULL         ? stop.advice
-                                                : "";
+    if (stop.state == CARE_STOP_ALERT) {
+        stop.what = words.causes;
+        stop.advice = words.advice;
+    } else if (stop.advice == NULL) {
+        stop.advice = "";
+    }
     stop.taking = words.taking;
     stop.take = words.take;
     stop.has_knocked = resident->standing.knocked_at != 0;
@@ -247,6 +249,17 @@ struct care_round care_round_list(const struct ledger_asker *asker, size_t limit
     return round;
 }
 
+static enum care_says find_says(const struct care_round_entry *entry)
+{
+    if (entry->place >= 0) {
+        return care_find_says(entry->result, (enum care_place)entry->place);
+    }
+    if (entry->result == CARE_MET) {
+        return care_find_says(entry->result, CARE_IS_AWAY);
+    }
+    return CARE_SAYS_BY_RESULT;
+}
+
 struct ledger_deed *care_round_enter(const struct ledger_asker *asker,
                                      const struct care_round_entry *entry, struct arena *arena)
 {
@@ -264,15 +277,11 @@ struct ledger_deed *care_round_enter(const struct ledger_asker *asker,
                                              : json_pack("{s{ssss}ss}", "notes", "zh", "", "en", "",
                                                          "words", entry->words);
     /* The entry says what its button said, even if her record has changed while it waited. */
-    struct care_report report = {
-        .way = entry->way,
-        .result = entry->result,
-        .says =
-            entry->place >= 0 || entry->result == CARE_MET
-                ? care_find_says(entry->result,
-                                 entry->place >= 0 ? (enum care_place)entry->place : CARE_IS_AWAY)
-                : CARE_SAYS_BY_RESULT,
-        .days_ago = day_of_instant(asker->now) - day_of_instant(entry->at)};
+    struct care_report report = {.way = entry->way,
+                                 .result = entry->result,
+                                 .says = find_says(entry),
+                                 .days_ago =
+                                     day_of_instant(asker->now) - day_of_instant(entry->at)};
     bool is_news = care_result_is_contact((int)entry->result) ||
                    care_find_told_state((int)entry->result, report.says) >= 0;
     report.noted_at =

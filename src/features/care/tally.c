@@ -26,9 +26,10 @@ static day_number next_due(const struct tally *tally, const struct care_due *due
     case CARE_SEEN: /* Meeting a resident in passing is no visit. */
         return is_same || way != CARE_BY_VISIT ? entry->day + every : back;
     case CARE_PHONED:
-        return way == CARE_BY_CALL ? entry->day + every
-               : is_same           ? later_day(back, entry->day + (every + 1) / 2)
-                                   : back;
+        if (way == CARE_BY_CALL) {
+            return entry->day + every;
+        }
+        return is_same ? later_day(back, entry->day + (every + 1) / 2) : back;
     case CARE_NO_ANSWER:
         return is_same && !is_absent(tally, entry->day) ? least(due->day, entry->day) : due->day;
     case CARE_LATER:
@@ -59,9 +60,11 @@ static void count_look(struct tally *tally, const struct entry *entry)
         tally->shut_before = tally->shut;
     }
     tally->unseen_on = 0;
-    tally->shut = tally->shut_before >= SHUT_LOOKS ? tally->shut_before
-                  : entry->result == CARE_SHUT     ? tally->shut_before + 1
-                                                   : 0;
+    if (tally->shut_before >= SHUT_LOOKS) {
+        tally->shut = tally->shut_before;
+    } else {
+        tally->shut = entry->result == CARE_SHUT ? tally->shut_before + 1 : 0;
+    }
 }
 
 /* If a kind of care is no longer in the content, its way is unknown, so its entries still count. */
@@ -145,11 +148,14 @@ bool care_tally_has_knock(const struct tally *tally)
     const struct care_due *call = care_due_by(tally->out, CARE_BY_CALL);
     const struct entry *knock = &tally->knock;
     instant limit = care_tally_find_limit(tally);
-    return tally->is_knock_in_alert ||
-           is_after(knock, limit != 0     ? limit
-                           : call != NULL ? missed_at(tally, call)
-                                          : 0) ||
-           is_after(knock, tally->silent_at) || is_after(knock, tally->rings_at);
+    if (tally->is_knock_in_alert) {
+        return true;
+    }
+    if (limit == 0 && call != NULL) {
+        limit = missed_at(tally, call);
+    }
+    return is_after(knock, limit) || is_after(knock, tally->silent_at) ||
+           is_after(knock, tally->rings_at);
 }
 
 static void count_entry(struct tally *tally, const struct entry *entry)

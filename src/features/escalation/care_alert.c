@@ -51,9 +51,10 @@ enum care_alert_change care_alert_check(struct store *store, const char *person,
            " SET is_attended = ?4, knocked_at = ?5, taker = ?6, is_dropped = ?7",
            "ssiiisi", person, station, now, (int64_t)(knocked_at != 0), knocked_at, taker,
            (int64_t)standing.is_dropped);
-    return taker[0] != '\0'  ? CARE_ALERT_EASED
-           : knocked_at != 0 ? CARE_ALERT_KNOCKED
-                             : CARE_ALERT_NEW;
+    if (taker[0] != '\0') {
+        return CARE_ALERT_EASED;
+    }
+    return knocked_at != 0 ? CARE_ALERT_KNOCKED : CARE_ALERT_NEW;
 }
 
 /* The ids are read first, because checking changes the table. */

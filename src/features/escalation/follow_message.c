@@ -74,9 +74,12 @@ struct message follow_message_of_reminder(const struct message_context *context,
             context, incident, "reminder", MSG_FOLLOW_TAG_OPEN,
             arena_printf(context->arena, "%s\n%s", why, text_get(lang, MSG_PARTY_DO_FOLLOW)));
     }
-    enum msg news = str_equal(incident->topic, INCIDENT_CARE) ? MSG_FOLLOW_OPEN_CARE
-                    : incident->state == INCIDENT_TAKEN       ? MSG_FOLLOW_OPEN_TAKEN
-                                                              : MSG_FOLLOW_OPEN_UNTAKEN;
+    enum msg news = MSG_FOLLOW_OPEN_UNTAKEN;
+    if (str_equal(incident->topic, INCIDENT_CARE)) {
+        news = MSG_FOLLOW_OPEN_CARE;
+    } else if (incident->state == INCIDENT_TAKEN) {
+        news = MSG_FOLLOW_OPEN_TAKEN;
+    }
     return compose(context, incident, "reminder", MSG_FOLLOW_TAG_OPEN, text_get(lang, news));
 }
 
@@ -97,10 +100,10 @@ static const char *say_reason(const struct message_context *context,
         return text_fmt(context->arena, lang, MSG_ALARM_PRESSED_AGAIN,
                         text_moment(context->arena, lang, pressed_at, context->now));
     }
-    bool was_dropped = incident->alarm != NULL && incident->alarm->dropped_at != 0;
-    return was_dropped            ? text_get(lang, MSG_FOLLOW_DROPPED)
-           : incident->is_dropped ? text_get(lang, MSG_CARE_RESUMED)
-                                  : NULL;
+    if (incident->alarm != NULL && incident->alarm->dropped_at != 0) {
+        return text_get(lang, MSG_FOLLOW_DROPPED);
+    }
+    return incident->is_dropped ? text_get(lang, MSG_CARE_RESUMED) : NULL;
 }
 
 struct message follow_message_add_reason(const struct message_context *context,

@@ -125,9 +125,10 @@ static const char *say_line(const struct message_context *context, const struct 
     if (incident->due_at == 0 || incident->state == INCIDENT_CLOSED) {
         return text;
     }
-    enum msg due = !str_equal(incident->topic, REACH_ALARM) ? MSG_ESCALATION_DUE
-                   : context->now > incident->due_at        ? MSG_ALARM_WAS_DUE
-                                                            : MSG_ALARM_DUE;
+    enum msg due = MSG_ESCALATION_DUE;
+    if (str_equal(incident->topic, REACH_ALARM)) {
+        due = context->now > incident->due_at ? MSG_ALARM_WAS_DUE : MSG_ALARM_DUE;
+    }
     return append(context, text, " · ", FILL(context, due, say_time(context, incident->due_at)));
 }
 
@@ -228,9 +229,13 @@ static const char *say_round(const struct message_context *context, const struct
                              const struct message_round *round)
 {
     bool has_owner = incident->is_job_back && !incident->is_confidential;
-    const char *text = say_head(context, round->round == 0 ? MSG_ESCALATION_TAG_RAISED
-                                         : has_owner       ? MSG_REQUESTS_TAB_BACK
-                                                           : MSG_ESCALATION_TAG_ESCALATED);
+    enum msg tag = MSG_ESCALATION_TAG_ESCALATED;
+    if (round->round == 0) {
+        tag = MSG_ESCALATION_TAG_RAISED;
+    } else if (has_owner) {
+        tag = MSG_REQUESTS_TAB_BACK;
+    }
+    const char *text = say_head(context, tag);
     text = append(context, text, "\n", say_line(context, incident, PLACE_WITH_ESTATE));
     text = append(context, text, "\n", say_when(context, incident, round));
     if (is_open_danger(incident)) {
@@ -271,13 +276,14 @@ static const char *say_outcome(const struct message_context *context,
     struct member member;
     bool is_alarm = str_equal(incident->topic, REACH_ALARM);
     if (str_equal(incident->topic, INCIDENT_CARE)) {
-        return incident->state == INCIDENT_CLOSED
-                   ? say_care_end(context)
-                   : FILL(context, MSG_CARE_PAUSED,
-                          member_find(context->store, incident->staff, &member)
-                              ? member.name
-                              : SAY(context, MSG_SOS_STAFF),
-                          text_number(context->arena, CARE_TAKEN_MINUTES));
+        if (incident->state == INCIDENT_CLOSED) {
+            return say_care_end(context);
+        }
+        const char *taker = member_find(context->store, incident->staff, &member)
+                                ? member.name
+                                : SAY(context, MSG_SOS_STAFF);
+        return FILL(context, MSG_CARE_PAUSED, taker,
+                    text_number(context->arena, CARE_TAKEN_MINUTES));
     }
     if (incident->state == INCIDENT_CLOSED) {
         const char *result =
@@ -408,9 +414,10 @@ const char *message_name_event(const struct message_context *context,
     }
     bool is_own = str_equal(event, "overdue") || str_equal(event, "arrived") ||
                   (str_equal(event, "closed") && incident->request_result[0] == '\0');
-    return is_own && incident->is_confidential ? REACH_REQUEST ".changed"
-                                               : arena_printf(context->arena, REACH_REQUEST ".%s%s",
-                                                              is_own ? "danger_" : "", event);
+    if (is_own && incident->is_confidential) {
+        return REACH_REQUEST ".changed";
+    }
+    return arena_printf(context->arena, REACH_REQUEST ".%s%s", is_own ? "danger_" : "", event);
 }
 
 struct message message_of_round(const struct message_context *context,
