@@ -329,9 +329,16 @@ static bool date_by_records(struct base_versions *bases)
     return is_dated;
 }
 
+/* The wizard has recorded the age of the station's own objects if it made the station. Old wording
+ * in them, such as a price of "free", was then typed by staff. */
 static void date_by_wording(struct base_versions *bases)
 {
+    bool is_own_dated =
+        read_edition(origin_find(bases->content, bases->station, ORIGIN_ALWAYS), "edition") > 0;
     for (const struct installed_copy *one = bases->all; one != NULL; one = one->next) {
+        if (is_own_dated && !one->is_shared) {
+            continue;
+        }
         int best = one->scores[versions_find_closest(bases, one, 1)],
             newest = bases->editions->current;
         while (one->versions[newest] == NULL || one->scores[newest] <= best - TEXT_SCORE) {
