@@ -8,6 +8,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/content/catalogue/unkept.h"
 #include "core/content/diff/edit.h"
+#include "core/content/facts/follow.h"
 #include "core/domain/public_words.h"
 #include "core/i18n/msg/common.h"
 #include "core/i18n/msg/hours.h"
@@ -220,6 +221,34 @@ static const char *write_clock(struct arena *arena, instant at)
     return arena_printf(arena, "%02d:%02d", (int)(second / HOUR_S), (int)(second / MINUTE_S % 60));
 }
 
+/* An event that takes place once has one place, so a new place becomes the event's own. That cannot
+ * be done once it has begun, because a session follows the content of its beginning. */
+static bool relocates_event(const struct move *move)
+{
+    const struct series *series = move->wanted.series;
+    const struct recurrence *days = &series->bookable.recurrence;
+    struct session_ref ref;
+    return move->wanted.is_elsewhere && series->station[0] != '\0' && days->kind == RECUR_DATES &&
+           days->dates_len == 1 && days->also_len == 0 &&
+           session_id_parse(move->session.id, &ref) &&
+           instant_of_day(ref.day, series->bookable.starts_s) > move->now &&
+           move->session.plan.starts_at > move->now &&
+           catalogue_find_series(move->catalogue, series->id) != NULL;
+}
+
+/* Returns the edits that give the event, and a service that repeats it, the wanted place. */
+static json_t *make_event_edits(const struct move *move, const json_t *copy)
+{
+    const struct session_plan *plan = &move->wanted;
+    json_auto_t *after = json_copy((json_t *)copy);
+    json_auto_t *where = json_make_text(plan->where.zh, plan->where.en);
+    json_auto_t *room = plan->room[0] != '\0' ? json_string(plan->room) : NULL;
+    (void)copy_set(after, &(struct thing){"series", plan->series->id, "", "where"}, where);
+    (void)copy_set(after, &(struct thing){"series", plan->series->id, "", "room"}, room);
+    follow_changes(copy, after, FOLLOW_OUTSIDE_FORMS, move->turn->arena);
+    return edits_between(store_mechanisms(move->turn->store), copy, after);
+}
+
 /* NULL: the session is to be as its series says, and needs no change. */
 static json_t *make_change(const struct move *move, const char *id)
 {
@@ -235,7 +264,9 @@ static json_t *make_change(const struct move *move, const char *id)
         during = during_list(catalogue_find_station(move->catalogue, move->station),
                              plan->starts_at, plan->ends_at, arena);
     }
-    if (is_on_time && !plan->is_elsewhere && during.n == 0) {
+    bool has_place = plan->is_elsewhere && !relocates_event(move);
+    bool has_reason = plan->is_elsewhere && move->form.why[0] != '\0';
+    if (is_on_time && !has_place && !has_reason && during.n == 0) {
         return NULL;
     }
     enum msg usual = !is_on_time          ? MSG_STUDIO_MOVE_WHY
@@ -250,9 +281,8 @@ static json_t *make_change(const struct move *move, const char *id)
         move->form.why[0] != '\0'
             ? json_make_text(move->form.why, "")
             : json_make_text(text_get(LANG_ZH, usual), text_get(LANG_EN, usual)),
-        "where", plan->is_elsewhere ? json_make_text(plan->where.zh, plan->where.en) : NULL, "room",
-        plan->is_elsewhere && plan->room[0] != '\0' ? plan->room : NULL, "during",
-        during_make_json(during));
+        "where", has_place ? json_make_text(plan->where.zh, plan->where.en) : NULL, "room",
+        has_place && plan->room[0] != '\0' ? plan->room : NULL, "during", during_make_json(during));
 }
 
 /* An earlier change is replaced as a whole, because kiosks cannot edit a change's place. If two
@@ -264,7 +294,7 @@ static json_t *make_edits(const struct move *move)
     char id[CONTENT_NAME_MAX + 1];
     size_t n = store_content(turn->store, move->station, turn->arena, &rows);
     json_t *copy = copy_of_rows(rows, n), *changes = copy_list(copy, "change");
-    json_t *edits = json_array();
+    json_t *edits = relocates_event(move) ? make_event_edits(move, copy) : json_array();
     const char *old_id = "";
     for (size_t i = 0; i < json_array_size(changes); i++) {
         const json_t *old = json_array_get(changes, i);
