@@ -18,6 +18,7 @@ enum rules_version {
     RULES_KEPT_PROMISES,  /* A merge keeps a contact, and a stricter kind needs a new arrival. */
     RULES_NAMED_ARRIVALS, /* Work on a request gives its alarm to the member who has come. */
     RULES_SECRET_CODES,   /* A hub's slip has no old code, and a member's rating is hers. */
+    RULES_EXACT_ENDS,     /* An end keeps the sizes of tiles, and a notice's day with its text. */
     RULES_COUNT,
     RULES_LATEST = RULES_COUNT - 1,
 };

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "core/content/diff/edit_merge.h"
+#include "core/content/diff/tile_order.h"
 #include "core/store/disk/hub_mark.h"
 #include "ctl/content/publishing.h"
 #include "service/registry/features.h"
@@ -66,11 +67,17 @@ static void strike_edits(struct differences left, json_t *copy, const char *text
 {
     json_t *read = json_loads(text, 0, NULL);
     json_t *edits = is_back ? edits_inverse(read) : json_incref(read);
-    for (size_t i = 0, n = edits_are_daily(mechanisms, edits) ? json_array_size(edits) : 0; i < n;
-         i++) {
+    size_t n = edits_are_daily(mechanisms, edits) ? json_array_size(edits) : 0;
+    if (n > 0) {
+        tile_order_prepare(copy, edits);
+    }
+    for (size_t i = 0; i < n; i++) {
         struct edit edit = edit_at(edits, i);
         (void)edit_merge(&(struct merge){.rule = MERGE_PREVAIL, .is_for_editor = true}, copy,
                          &edit);
+    }
+    if (n > 0 && is_back) {
+        tile_order_restore(copy, read);
     }
     strike(left, copy);
     json_decref(edits);

@@ -4,6 +4,8 @@
 #include "core/content/catalogue/parsed_rows.h"
 #include "core/content/diff/editable.h"
 #include "core/content/diff/release.h"
+#include "core/content/diff/tile_order.h"
+#include "core/domain/rules_version.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "features/publishing/guard.h"
@@ -131,14 +133,20 @@ static bool has_errors(struct application *a, const json_t *after, const json_t 
            edits_excuse_planned(problems, after, store_catalogue_locked(a->store)).errors > 0;
 }
 
-struct edit_outcome edit_op_work_out(struct application *a, const json_t *copy, const json_t *edits,
-                                     enum merge_rule rule)
+static struct edit_outcome work_out(struct application *a, const json_t *copy, const json_t *edits,
+                                    enum merge_rule rule, bool is_inexact)
 {
     const struct judged_content *judged = &a->store->judged;
     return outcome_work_out_again(
         (struct outcome_rules){a->store->mechanisms, NULL, day_of_instant(edit_op_now(a)), rule,
-                               false},
+                               false, is_inexact},
         copy, edits, &(struct edit_outcome){.copy = judged->after, .checked = judged->before});
+}
+
+struct edit_outcome edit_op_work_out(struct application *a, const json_t *copy, const json_t *edits,
+                                     enum merge_rule rule)
+{
+    return work_out(a, copy, edits, rule, a->verdict.rules < RULES_EXACT_ENDS);
 }
 
 static enum reason judge_whole(struct application *a, const struct member *member, json_t *copy,
@@ -146,11 +154,13 @@ static enum reason judge_whole(struct application *a, const struct member *membe
 {
     struct arena arena = {0};
     json_t *after = json_copy(copy);
+    tile_order_prepare(after, wanted);
+    json_auto_t *prepared = json_copy(after);
     bool fits = true;
     for (size_t i = 0; i < json_array_size(wanted); i++) {
         struct edit edit = edit_at(wanted, i);
         fits =
-            fits && (edit_is_stale_size(copy, wanted, &edit) ||
+            fits && (edit_is_stale_size(prepared, wanted, &edit) ||
                      edit_merge(&(struct merge){.rule = MERGE_YIELD}, after, &edit) == EDIT_FITS);
     }
     json_t *edits =
@@ -191,8 +201,11 @@ static void judge_edits(struct application *a, const struct member *member, json
     verdict_set_by_hub(a, reason);
     if ((reason == REASON_EDITED_MEANWHILE || reason == REASON_UNSOUND) && is_hub(a->store) &&
         !str_equal(a->op->kiosk, "hub")) {
-        struct edit_outcome part = edit_op_work_out(a, copy, edits, MERGE_YIELD);
-        if (!json_equal(part.copy, copy) &&
+        /* The verdict has no rules number yet. */
+        struct edit_outcome part = work_out(a, copy, edits, MERGE_YIELD, false);
+        json_auto_t *prepared = json_copy(copy);
+        tile_order_prepare(prepared, edits);
+        if (!json_equal(part.copy, prepared) &&
             judge_whole(a, member, copy, part.accepted) == REASON_NONE) {
             verdict_set_by_hub(a, REASON_NONE);
             a->verdict.limit = GUARD_IN_PART;

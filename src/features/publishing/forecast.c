@@ -133,6 +133,7 @@ static json_t *list_steps(const struct forecast *forecast)
                                   true,
                                   true,
                                   forecast->rebases_all,
+                                  false,
                                   at == forecast->now ? forecast->checked : NULL};
         copy = turn_foresee_as(turning, row, rows, copy);
         add_step(steps, at, copy);

@@ -47,7 +47,7 @@ static enum reason judge(struct store *store, const json_t *edits, enum merge_ru
     json_t *before = publication_read_all_content(store, NULL);
     struct edit_outcome outcome =
         outcome_work_out((struct outcome_rules){store->mechanisms, store, day_of_instant(now), rule,
-                                                rule != MERGE_UNDO},
+                                                rule != MERGE_UNDO, false},
                          before, edits);
     enum reason reason = live_guard_judge_content(store, edits, outcome.copy, now);
     outcome_fini(&outcome);

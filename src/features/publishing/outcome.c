@@ -4,6 +4,7 @@
 #include "core/content/diff/edit_groups.h"
 #include "core/content/diff/privacy.h"
 #include "core/content/diff/release.h"
+#include "core/content/diff/tile_order.h"
 #include "features/publishing/guard.h"
 #include "features/publishing/leftover.h"
 
@@ -82,11 +83,14 @@ static void try_edits(struct trial *trial)
     outcome_fini(&trial->outcome);
     trial->outcome =
         (struct edit_outcome){json_copy((json_t *)trial->before), json_array(), json_array(), NULL};
+    if (!trial->rules.is_inexact) {
+        tile_order_prepare(trial->outcome.copy, trial->edits);
+    }
+    json_auto_t *prepared = json_copy(trial->outcome.copy);
     for (size_t i = 0; i < trial->n; i++) {
         struct edit edit = edit_at(trial->edits, i);
         trial->found[i] = trial->held[i];
-        if (trial->held[i] == LEFTOVER_NONE &&
-            !edit_is_stale_size(trial->before, trial->edits, &edit)) {
+        if (trial->held[i] == LEFTOVER_NONE && !edit_is_stale_size(prepared, trial->edits, &edit)) {
             trial->found[i] = try_edit(trial, &edit);
         }
     }

@@ -15,6 +15,7 @@ struct outcome_rules {
     /* A planned publication begins. Its timetable prevails, because visitors have booked by it, and
      * its removals take place even if the object has been corrected since. */
     bool is_start;
+    bool is_inexact; /* The op was judged before RULES_EXACT_ENDS. */
 };
 
 /* It owns its JSON. */

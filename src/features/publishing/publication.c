@@ -93,6 +93,7 @@ static void turn_row(struct application *a, struct publication_row *row, enum pu
                                   guard_has_dates(a),
                                   guard_merges(a),
                                   a->verdict.rules < RULES_SEPARATE_PLANS,
+                                  a->verdict.rules < RULES_EXACT_ENDS,
                                   own != NULL ? &own->outcome : NULL};
         struct publication_rows others =
             publication_rows_besides(a->store, row->station, own != NULL && !ends ? row->id : "",

@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/parsed_rows.h"
 #include "core/content/diff/edit.h"
+#include "core/content/load/key_forms.h"
 #include "core/store/database/kept_rows.h"
 
 #define COLUMNS                                                                                    \
@@ -252,6 +253,52 @@ size_t publication_list(struct store *store, const char *station, int64_t latest
                  "si", station, latest);
     /* The database would copy an import's long edits several times to sort the rows. */
     return list_rows(query, true, arena, out);
+}
+
+const struct publication *publication_find(struct store *store, const char *station, const char *id,
+                                           struct arena *arena)
+{
+    const struct publication *found = NULL;
+    struct query *query =
+        db_query(store->db,
+                 "SELECT " COLUMNS " FROM publication WHERE op = ?1 AND station = ?2"
+                 " AND (station = origin OR edits <> '[]')",
+                 "ss", id, station);
+    return list_rows(query, false, arena, &found) > 0 ? found : NULL;
+}
+
+static void add_detail(json_t *details, const char *key, const json_t *value)
+{
+    json_auto_t *detail = value != NULL ? json_pack("{s:O}", key, value) : NULL;
+    bool is_new = detail != NULL;
+    for (size_t i = 0; is_new && i < json_array_size(details); i++) {
+        is_new = !json_equal(json_array_get(details, i), detail);
+    }
+    if (is_new) {
+        json_array_append(details, detail);
+    }
+}
+
+json_t *publication_list_former_details(struct store *store, const char *station)
+{
+    json_t *details = json_array();
+    struct query *query =
+        db_query(store->db,
+                 "SELECT edits FROM publication WHERE station = ?1 AND revision <> 0"
+                 " AND edits LIKE '%\"kind\":\"station\"%' ORDER BY revision, op",
+                 "s", station);
+    while (query_next(query)) {
+        json_auto_t *edits = json_loads(query_text(query, 0), 0, NULL);
+        for (size_t i = 0; i < json_array_size(edits); i++) {
+            struct edit edit = edit_at(edits, i);
+            if (thing_kind(&edit.thing) == CONTENT_STATION && edit.thing.key[0] != '\0' &&
+                key_list_has("phone night_phone text_phone address", edit.thing.key)) {
+                add_detail(details, edit.thing.key, edit.was);
+                add_detail(details, edit.thing.key, edit.now);
+            }
+        }
+    }
+    return details;
 }
 
 size_t publication_list_since(struct store *store, instant since, struct arena *arena,

@@ -45,6 +45,13 @@ struct publication_rows publication_rows_pending(struct store *store);
 struct publication_rows publication_rows_ahead(struct store *store, instant now);
 void publication_rows_fini(struct publication_rows *rows);
 
+/* Returns the publication as publication_list would list it, or NULL. */
+const struct publication *publication_find(struct store *store, const char *station, const char *id,
+                                           struct arena *arena);
+/* Returns the phone numbers and addresses that the station's publications have set or replaced, as
+ * an array of {KEY: VALUE}. The caller owns it. */
+struct json_t *publication_list_former_details(struct store *store, const char *station);
+
 /* Returns a copy of all content, which shares the objects of a current copy of some of it. */
 struct json_t *publication_read_all_content(struct store *store, const struct json_t *known);
 

@@ -3,10 +3,12 @@
 #include "base/str.h"
 #include "core/content/diff/editable.h"
 #include "core/content/diff/release.h"
+#include "core/content/diff/tile_order.h"
 #include "core/domain/session.h"
 #include "features/publishing/guard.h"
 #include "features/publishing/kept_follow.h"
 #include "features/publishing/leftover.h"
+#include "features/publishing/notice_end.h"
 #include "features/publishing/sharing.h"
 
 /* Replaces whole values. Adds the number of the edits that do not fit to *left_out. */
@@ -157,7 +159,8 @@ static json_t *merge_start(struct turning turning, struct publication_row *row,
                            const json_t *before, int *left_out)
 {
     struct edit_outcome outcome = outcome_work_out_again(
-        (struct outcome_rules){turning.features, turning.store, turning.today, MERGE_YIELD, true},
+        (struct outcome_rules){turning.features, turning.store, turning.today, MERGE_YIELD, true,
+                               turning.is_inexact},
         before, row->edits, turning.accepted);
     json_t *after = json_incref(outcome.copy);
     *left_out += leftovers_count(outcome.leftover);
@@ -191,6 +194,9 @@ json_t *turn_begin(struct turning turning, struct publication_row *row,
                                    : apply(turning, row->edits, before, EDITS_PREVAIL, &left_out);
     kept_follow(row, others, before, after);
     json_t *done = edits_between(turning.features, before, after);
+    if (!turning.is_inexact) {
+        tile_order_restate(done, before, after, true);
+    }
     if (turning.merges) {
         overlap_rebase_plans(turning.store, row, others, done, turning.rebases_all);
     }
@@ -269,9 +275,10 @@ static json_t *merge_end(struct turning turning, struct publication_row *row,
     struct arena arena = {0};
     struct merge *merges = arena_array(&arena, n + 1, sizeof *merges);
     json_t *undoing = overlap_unwind(turning.store, row, others, merges);
-    struct edit_outcome outcome = outcome_work_out(
-        (struct outcome_rules){turning.features, turning.store, turning.today, MERGE_UNDO, false},
-        before, undoing);
+    struct edit_outcome outcome =
+        outcome_work_out((struct outcome_rules){turning.features, turning.store, turning.today,
+                                                MERGE_UNDO, false, turning.is_inexact},
+                         before, undoing);
     struct publication_row inverse = *row; /* The end of a restart is a stop. */
     inverse.edits = undoing;
     kept_follow(&inverse, others, before, outcome.copy);
@@ -304,10 +311,13 @@ json_t *turn_end(struct turning turning, struct publication_row *row,
     if (turning.merges) {
         json_t *recorded = row->edits;
         row->edits = overlap_drop_overtaken(row, others);
+        json_auto_t *held = turning.is_inexact ? NULL : notice_end_hold(row->edits, in_force);
         sharing_bring_back(turning.features, in_force, recorded, row->edits);
         sharing_hand_down(turning.store, turning.features, in_force, row, others);
         json_t *lifted = add_retired(turning, row, others, in_force);
         json_t *merged = merge_end(turning, row, others, lifted);
+        notice_end_report(row, held, merged);
+        tile_order_restore(merged, recorded);
         sharing_accept_forms(in_force, recorded, merged);
         forget_created(turning, row, others);
         json_decref(row->edits);
@@ -354,8 +364,8 @@ struct publication_row *turn_find_next(struct publication_rows rows)
 json_t *turn_foresee(const struct mechanism *const *features, struct publication_row *row,
                      struct publication_rows rows, const json_t *in_force, day_number today)
 {
-    return turn_foresee_as((struct turning){features, NULL, today, true, true, false, NULL}, row,
-                           rows, in_force);
+    return turn_foresee_as((struct turning){features, NULL, today, true, true, false, false, NULL},
+                           row, rows, in_force);
 }
 
 json_t *turn_foresee_as(struct turning turning, struct publication_row *row,

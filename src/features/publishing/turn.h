@@ -14,6 +14,7 @@ struct turning {
     bool has_dates;                      /* as guard_has_dates says */
     bool merges;                         /* as guard_merges says */
     bool rebases_all;                    /* The op was judged before RULES_SEPARATE_PLANS. */
+    bool is_inexact;                     /* The op was judged before RULES_EXACT_ENDS. */
     const struct edit_outcome *accepted; /* what this op has just accepted of the row, or NULL */
 };
 

@@ -1,5 +1,6 @@
 /* Tries the take-back of a publication in a second studio, so that the review can describe it. */
 #include "base/str.h"
+#include "core/content/diff/tile_order.h"
 #include "features/publishing/completion.h"
 #include "features/publishing/turn.h"
 #include "features/studio/state.h"
@@ -38,8 +39,15 @@ static void load_end(struct back_trial *back, const struct publication *ending)
         struct publication_row *row = &rows.all[i];
         if (row->state == PUBLICATION_IN_FORCE && str_equal(row->station, trial->station)) {
             json_t *after = foresee_end(back, row, others);
-            studio_step_to(trial, edits_between(trial->features, trial->base, after));
+            json_t *edits = edits_between(trial->features, trial->base, after);
+            tile_order_restate(edits, trial->base, after, false);
+            studio_step_to(trial, edits);
             json_decref(after);
+        } else if (row->state == PUBLICATION_PLANNED && str_equal(row->station, trial->station) &&
+                   edits_are_daily(trial->features, row->edits)) {
+            /* Today's content stays, but visitors may have booked by the planned timetable. */
+            trial->unplanned = json_incref(row->edits);
+            studio_step_to(trial, json_array());
         } else if (row->state == PUBLICATION_IN_FORCE && trial->member.station[0] == '\0' &&
                    str_equal(ending->origin, trial->station)) {
             json_array_append_new(trial->to, json_string(row->station));

@@ -32,8 +32,8 @@ static json_t *merge_into_season(const struct studio *studio, const json_t *copy
         }
     }
     struct edit_outcome outcome = outcome_work_out(
-        (struct outcome_rules){studio->features, NULL, studio_today(studio), rule, true}, copy,
-        edits);
+        (struct outcome_rules){studio->features, NULL, studio_today(studio), rule, true, false},
+        copy, edits);
     json_t *after = json_incref(outcome.copy);
     outcome_fini(&outcome);
     json_decref(edits);

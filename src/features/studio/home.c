@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/studio.h"
 #include "features/studio/objects_private.h"
+#include "features/studio/old_details.h"
 #include "features/studio/pages.h"
 
 /* ---- publishing ---- */
@@ -59,6 +60,7 @@ bool home_put_warnings(struct maker *maker)
         }
     }
     plans_put_conflicts(maker);
+    old_details_put_offers(maker);
     return has_error;
 }
 

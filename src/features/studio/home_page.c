@@ -147,7 +147,9 @@ static void put_changes(struct maker *maker, const json_t *edits)
                           is_here ? "" : words.where, is_here ? "" : " · ", words.what);
         }
     }
-    maker_put_note(maker, OUTLINE_CAUTION, T(maker, MSG_LIVE_HOME_WAITS), list);
+    maker_put_note(maker, OUTLINE_CAUTION, T(maker, MSG_LIVE_HOME_WAITS),
+                   list[0] != '\0' ? list : NULL);
+    review_put_clashes(maker);
     if (home_put_warnings(maker) || has_more || studio->first != 0 || studio->last != 0 ||
         json_array_size(studio->to) > 0 || json_array_size(studio->clashes) > 0) {
         maker_put_publish(maker);

@@ -91,9 +91,10 @@ struct edit_outcome impact_try_at(const struct studio *studio, const char *stati
         }
     }
     json_t *theirs = edits_for_station(studio->edits, studio->base, before, station);
-    struct edit_outcome outcome = outcome_work_out(
-        (struct outcome_rules){studio->features, NULL, studio_today(studio), MERGE_PREVAIL, false},
-        before, theirs);
+    struct edit_outcome outcome =
+        outcome_work_out((struct outcome_rules){studio->features, NULL, studio_today(studio),
+                                                MERGE_PREVAIL, false, false},
+                         before, theirs);
     json_decref(theirs);
     return outcome;
 }

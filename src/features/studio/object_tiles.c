@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/content/diff/offer.h"
+#include "core/content/diff/tile_order.h"
 #include "core/content/load/menu_limits.h"
 #include "core/i18n/msg/editor.h"
 #include "features/studio/object_batch.h"
@@ -101,7 +102,7 @@ static const char *find_ended(const struct studio *studio, const json_t *menu, s
 static size_t count_normal(const json_t *menu)
 {
     size_t large = 0;
-    json_t *ids = tiles_standing(menu, &large);
+    json_t *ids = tile_order_list(menu, &large);
     size_t normal = json_array_size(ids) - large;
     json_decref(ids);
     return normal;
@@ -142,7 +143,7 @@ bool objects_find_home(const struct studio *studio, enum visitor visitor, enum l
 {
     const json_t *menu = copy_menu(studio->copy, audiences[visitor]);
     size_t large = 0;
-    json_t *ids = tiles_standing(menu, &large);
+    json_t *ids = tile_order_list(menu, &large);
     struct object_tile *tiles = arena_array(arena, json_array_size(ids), sizeof *tiles);
     for (size_t i = 0; i < json_array_size(ids); i++) {
         const char *id = arena_strdup(arena, json_string_value(json_array_get(ids, i)));
@@ -172,7 +173,7 @@ static const char *refuse_place(const struct studio *studio, const struct wordin
                                 const json_t *menu, struct object_place place)
 {
     size_t large = 0;
-    json_t *ids = tiles_standing(menu, &large);
+    json_t *ids = tile_order_list(menu, &large);
     bool is_gone = place.tile != NULL && json_place(ids, place.tile) < 0;
     json_decref(ids);
     if (!is_gone && (!tiles_are_full(studio, menu) || (place.tile != NULL && place.replaces))) {

@@ -9,13 +9,35 @@
 
 enum { QUOTED_MAX = 120 };
 
+/* Returns content whose station has the old details. With 0 that is the content in force. With N it
+ * is the draft's station with the Nth former detail, unless that detail is still in force. The
+ * caller owns the result. */
+static json_t *make_before(const struct studio *studio, int former)
+{
+    if (former == 0) {
+        return json_incref(studio->base);
+    }
+    const char *key = NULL;
+    json_t *before = json_copy(studio->copy), *value = NULL;
+    json_object_foreach(json_array_get(studio->former, (size_t)former - 1), key, value)
+    {
+        const struct thing detail = {"station", studio->station, "", key};
+        json_auto_t *in_force = copy_get(studio->base, &detail);
+        if (!json_equal(in_force, value)) {
+            (void)copy_set(before, &detail, value);
+        }
+    }
+    return before;
+}
+
 /* Replaces the station's old phone number, address or hours in one object's texts. STEP_LENIENT
  * accepts the change even if a text becomes too long; the review page then reports that error. */
 static void replace(struct doing *doing, const struct studio_deed *deed)
 {
     struct studio *studio = doing->studio;
     json_t *after = json_copy(studio->copy);
-    stale_replace_details(studio->base, after, studio->station, &deed->thing, doing->arena);
+    json_auto_t *before = make_before(studio, deed->number);
+    stale_replace_details(before, after, studio->station, &deed->thing, doing->arena);
     (void)studio_step(studio, after, STEP_LENIENT, doing->lang);
 }
 
@@ -102,17 +124,22 @@ static void put_all_waiting(struct maker *maker, const struct stale_detail *list
     }
 }
 
-void old_details_put_offers(struct maker *maker)
+/* Warns of each text in `all` that is not in `known`, and offers the new details for its object.
+ * `former` is the number of `replace`. */
+static void put_offers(struct maker *maker, const struct stale_detail *all,
+                       const struct stale_detail *known, int former)
 {
     const struct studio *studio = maker->studio;
     const char *mended = NULL;
-    const struct stale_detail *all = find_details(maker, studio->copy);
     for (const struct stale_detail *one = all; one != NULL; one = one->next) {
         const struct thing *object = &one->object;
-        put_warning(
-            maker, one,
-            words_with_kind(&maker->wording, object->kind, copy_holder(studio->copy, object)));
-        if (one->mended != NULL) {
+        bool is_new = !is_listed(known, one);
+        if (is_new) {
+            put_warning(
+                maker, one,
+                words_with_kind(&maker->wording, object->kind, copy_holder(studio->copy, object)));
+        }
+        if (is_new && one->mended != NULL) {
             const char *quoted = words_brief(&maker->wording, one->mended, QUOTED_MAX);
             mended = mended != NULL ? FORMAT(maker, "%s · %s", mended, quoted) : quoted;
         }
@@ -120,14 +147,55 @@ void old_details_put_offers(struct maker *maker)
             continue;
         }
         if (mended != NULL && may_change(maker, object)) {
-            maker_put(maker, (struct outline_part){
-                                 .kind = OUTLINE_CHOICE,
-                                 .id = FORMAT(maker, "details.%s.%s", object->kind, object->id),
-                                 .label = T(maker, MSG_FACTS_REPLACE),
-                                 .line = mended,
-                                 .deed = DEED(maker, .run = replace, .thing = *object)});
+            const char *id = FORMAT(maker, "details.%s.%s", object->kind, object->id);
+            maker_put(maker,
+                      (struct outline_part){
+                          .kind = OUTLINE_CHOICE,
+                          .id = former > 0 ? FORMAT(maker, "%s.%d", id, former) : id,
+                          .label = T(maker, MSG_FACTS_REPLACE),
+                          .line = mended,
+                          .deed = DEED(maker, .run = replace, .thing = *object, .number = former)});
         }
         mended = NULL;
     }
+}
+
+/* Returns the objects that the draft edits as this content has them, and the draft's station. The
+ * caller owns the result. */
+static json_t *pick_edited(const struct studio *studio, const json_t *content)
+{
+    char name[THING_NAME_SIZE];
+    json_t *picked = json_object();
+    for (size_t i = 0; i < json_array_size(studio->edits); i++) {
+        struct thing thing = edit_at(studio->edits, i).thing;
+        thing_name(&thing, name);
+        json_object_set(picked, name, json_object_get(content, name));
+    }
+    thing_name(&(struct thing){"station", studio->station, "", ""}, name);
+    json_object_set(picked, name, json_object_get(studio->copy, name));
+    return picked;
+}
+
+/* A draft may be older than the publication that changed a number or the address. Texts that are in
+ * force are left out, because the review of that publication has listed them. */
+static void put_former(struct maker *maker, int former)
+{
+    const struct studio *studio = maker->studio;
+    json_auto_t *before = make_before(studio, former);
+    json_auto_t *drafted = pick_edited(studio, studio->copy);
+    json_auto_t *in_force = pick_edited(studio, studio->base);
+    day_number today = studio_today(studio);
+    put_offers(maker, stale_find_details(before, drafted, studio->station, today, maker->arena),
+               stale_find_details(before, in_force, studio->station, today, maker->arena), former);
+}
+
+void old_details_put_offers(struct maker *maker)
+{
+    const struct studio *studio = maker->studio;
+    const struct stale_detail *all = find_details(maker, studio->copy);
+    put_offers(maker, all, NULL, 0);
     put_all_waiting(maker, all);
+    for (size_t i = 0; i < json_array_size(studio->former); i++) {
+        put_former(maker, (int)i + 1);
+    }
 }

@@ -38,9 +38,6 @@ STUDIO_PAGE_LIST(X)
 #undef X
 
 /* ---- what pages have of each other ---- */
-/* Returns the ids of the menu's tiles in the order of the screen, without the bar. The first *large
- * of them are large. The caller owns the result. */
-json_t *tiles_standing(const json_t *menu, size_t *large);
 /* Returns the store's catalogue, which also knows the sessions that staff have called off. Returns
  * NULL at a kiosk, where reading it again would free the one that the screens use. */
 const struct catalogue *tiles_find_catalogue_in_force(const struct studio *studio);
@@ -55,7 +52,7 @@ bool tiles_is_hidden(const json_t *tile, day_number today);
 void tiles_hide(json_t *after, const struct thing *tile, day_number shown_from, day_number today);
 /* Adds a tile of the page's menu, and returns whether it is the chosen one. */
 bool tiles_put_one(struct maker *maker, const struct menu_item *item, enum tile_offer offer);
-/* Returns tiles_standing of the page's menu in this content, without the tiles that have ended. */
+/* Returns tile_order_list of the page's menu in this content, without the tiles that have ended. */
 json_t *tiles_list_offered(const struct maker *maker, const json_t *content);
 /* Warns if a season replaces the page's menu today. */
 void tiles_put_in_force(struct maker *maker);
@@ -132,9 +129,12 @@ void event_rooms_put_offers(struct maker *maker);
 /* Shows what the review would warn of if a draft did the same as a take-back of this publication.
  */
 void review_put_back_warnings(struct maker *maker, const struct publication *publication);
+/* Asks, for each edit of the draft that clashes with another change, which of the two is to stay.
+ */
+void review_put_clashes(struct maker *maker);
 /* records_drafts.c: lists the drafts besides the open one. */
 void records_put_drafts(struct maker *maker);
-/* Names the programmes that the edits stop or restart, or else the first edit that is worth a word,
- * and says how many edits there are. */
+/* Names the programmes that the edits stop or restart, or else the one that they add, or the first
+ * edit that is worth a word, and says how many edits there are. */
 const char *records_summarise(struct maker *maker, const json_t *edits);
 #endif

@@ -27,16 +27,6 @@ void records_send(struct studio *studio, enum op_kind kind, const char *id)
                studio->station, studio->member.id);
 }
 
-static const struct record *find_record(const struct studio *studio, const char *id)
-{
-    for (size_t i = 0; i < studio->records_n; i++) {
-        if (str_equal(studio->records[i].publication.id, id)) {
-            return &studio->records[i];
-        }
-    }
-    return NULL;
-}
-
 static void take_back(struct doing *doing, const struct studio_deed *deed)
 {
     records_send(doing->studio, OP_EDIT_BACK, deed->word);
@@ -56,7 +46,7 @@ static void take_with_days(struct studio *studio, const char *edits, const struc
 void records_take_again(struct doing *doing, const struct studio_deed *deed)
 {
     take_with_days(doing->studio, deed->word,
-                   &find_record(doing->studio, doing->place.thing.id)->publication);
+                   &studio_find_record(doing->studio, doing->place.thing.id)->publication);
     if (doing->studio->last != 0) {
         const char *day =
             text_day(doing->arena, doing->lang, instant_of_day(doing->studio->last, 0));
@@ -72,9 +62,51 @@ static bool is_switch(const struct edit *edit)
            (str_equal(edit->thing.key, "stopped") || json_object_get(edit->now, "stopped") != NULL);
 }
 
+/* An edit's words name other objects, such as the page of a wall. Returns the page's content with
+ * those that only the edits have. The caller owns it. */
+static json_t *add_named(const struct maker *maker, const json_t *edits)
+{
+    json_t *copy = json_copy((json_t *)maker->wording.copy);
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        char name[THING_NAME_SIZE];
+        struct edit edit = edit_at(edits, i);
+        thing_name(&edit.thing, name);
+        if (edit_is_whole(&edit) && json_object_get(copy, name) == NULL) {
+            json_object_set(copy, name, (json_t *)(edit.now != NULL ? edit.now : edit.was));
+        }
+    }
+    return copy;
+}
+
+/* Returns the index of the edit that adds the main object of a new programme, or their number. */
+static size_t find_new_programme(const json_t *edits)
+{
+    json_auto_t *mains = json_array();
+    for (size_t i = 0; i < json_array_size(edits); i++) {
+        struct edit edit = edit_at(edits, i);
+        if (thing_kind(&edit.thing) == CONTENT_ORIGIN && edit_is_whole(&edit)) {
+            json_array_append(mains, json_array_get(json_object_get(edit.now, "objects"), 0));
+        }
+    }
+    size_t at = 0;
+    for (; at < json_array_size(edits); at++) {
+        char name[THING_NAME_SIZE];
+        struct edit edit = edit_at(edits, at);
+        thing_name(&edit.thing, name);
+        if (edit_is_whole(&edit) && edit.was == NULL && json_place(mains, name) >= 0) {
+            break;
+        }
+    }
+    return at;
+}
+
 const char *records_summarise(struct maker *maker, const json_t *edits)
 {
-    struct edit first = edit_at(edits, 0);
+    json_auto_t *named = add_named(maker, edits);
+    struct wording wording = maker->wording;
+    wording.copy = named;
+    size_t programme = find_new_programme(edits);
+    struct edit first = edit_at(edits, programme < json_array_size(edits) ? programme : 0);
     for (size_t i = 1; i < json_array_size(edits) &&
                        (!edits_tell_of(edits, &first) || repointed_is_photo(edits, &first));
          i++) {
@@ -85,11 +117,11 @@ const char *records_summarise(struct maker *maker, const json_t *edits)
     for (size_t i = 0; i < json_array_size(edits) && switches_n < n; i++) {
         struct edit edit = edit_at(edits, i);
         if (is_switch(&edit)) {
-            switches[switches_n++] = words_of_edit(&maker->wording, &edit).what;
+            switches[switches_n++] = words_of_edit(&wording, &edit).what;
         }
     }
     const char *what = switches_n > 0 ? text_join(maker->arena, maker->lang, switches, switches_n)
-                       : n > 0        ? words_of_edit(&maker->wording, &first).what
+                       : n > 0        ? words_of_edit(&wording, &first).what
                                       : NULL;
     return n > 1 ? TF(maker, MSG_STUDIO_AND_MORE, what, TN(maker, n)) : what;
 }
@@ -336,6 +368,9 @@ static void put_way_back(struct maker *maker, const struct publication *publicat
 
 static void list_edits(struct maker *maker, const json_t *edits)
 {
+    const json_t *own = maker->wording.copy;
+    json_auto_t *named = add_named(maker, edits);
+    maker->wording.copy = named;
     const bool *is_folded = fold_put(maker, edits);
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
@@ -343,6 +378,7 @@ static void list_edits(struct maker *maker, const json_t *edits)
             maker_put_edit(maker, &edit);
         }
     }
+    maker->wording.copy = own;
 }
 
 static void put_edits(struct maker *maker, const struct publication *publication,
@@ -406,7 +442,7 @@ static json_t *edits_of(const struct mechanism *const *features,
 
 bool studio_make_record(struct maker *maker)
 {
-    const struct record *record = find_record(maker->studio, maker->place.thing.id);
+    const struct record *record = studio_find_record(maker->studio, maker->place.thing.id);
     if (record == NULL) {
         maker->page.up = STUDIO_REVIEW; /* the hub has refused it */
         return false;
@@ -451,6 +487,17 @@ static void put_back_edits(struct maker *maker, const struct studio *trial, cons
     maker->wording.copy = own->copy;
 }
 
+/* Lists how the content will differ from the plan, from the plan's first day on. */
+static void put_back_plan(struct maker *maker, const struct publication *publication,
+                          const json_t *edits)
+{
+    json_auto_t *inverse = edits_inverse(edits);
+    maker_put_heading(maker,
+                      TF(maker, MSG_STUDIO_BACK_PLANNED,
+                         words_of_day(&maker->wording, day_of_instant(publication->starts_at))));
+    list_edits(maker, inverse);
+}
+
 /* Names the other stations that the take-back changes. It reaches them only if a member of all
  * stations makes it at the station where the publication was made. */
 static void put_back_elsewhere(struct maker *maker, const struct publication *publication)
@@ -477,7 +524,7 @@ static void put_back_elsewhere(struct maker *maker, const struct publication *pu
 
 bool studio_make_back(struct maker *maker)
 {
-    const struct record *record = find_record(maker->studio, maker->place.thing.id);
+    const struct record *record = studio_find_record(maker->studio, maker->place.thing.id);
     maker->page.up = path_make(maker->arena, "record", &maker->place.thing, "");
     if (record == NULL || !can_go_back(&record->publication)) {
         return false;
@@ -508,6 +555,8 @@ bool studio_make_back(struct maker *maker)
     review_put_back_warnings(maker, &record->publication);
     if (edits_count(trial->edits) > 0) {
         put_back_edits(maker, trial, edits);
+    } else if (edits_count(trial->unplanned) > 0) {
+        put_back_plan(maker, &record->publication, edits);
     } else {
         if (record->publication.state == PUBLICATION_IN_FORCE) {
             maker_put_note(maker, OUTLINE_INFO, T(maker, MSG_STUDIO_BACK_NOTHING),

@@ -91,6 +91,13 @@ void studio_read_references(struct studio *studio, struct store *store)
         kinds |= UINT64_C(1) << thing_kind(&edit.thing);
         kinds |= str_equal(edit.thing.key, "declines") ? KIND(REQUEST) : 0;
     }
+    for (size_t i = 0; i < json_array_size(studio->unplanned); i++) {
+        struct thing thing = edit_at(studio->unplanned, i).thing;
+        kinds |= UINT64_C(1) << thing_kind(&thing);
+    }
+    if (studio->former == NULL && json_array_size(studio->edits) > 0) {
+        studio->former = publication_list_former_details(store, studio->station);
+    }
     json_decref(studio->copies);
     studio->copies = publication_find_copies(store, studio->station, own);
     json_decref(own);
@@ -101,7 +108,8 @@ void studio_read_references(struct studio *studio, struct store *store)
         (kinds & (KIND(SERIES) | KIND(ROOM) | KIND(NOTICE) | KIND(CHANGE) | KIND(CALENDAR))) != 0;
     studio->promises = may_affect && is_hub(store) ? promise_read(store, studio->now, &studio->read)
                                                    : (struct promises){.n = 0};
-    bool reaches_others = edits_booked_year(studio) || json_array_size(studio->to) > 0;
+    bool reaches_others = edits_booked_year(studio) || json_array_size(studio->to) > 0 ||
+                          (studio->unplanned != NULL && (kinds & KIND(CALENDAR)) != 0);
     studio->everywhere =
         studio->promises.n > 0 && reaches_others ? load_everywhere(studio, store) : NULL;
     if ((studio->references != NULL || studio->promises.n > 0) &&

@@ -142,6 +142,13 @@ static void put_clash(struct maker *maker, size_t i)
     json_decref(now);
 }
 
+void review_put_clashes(struct maker *maker)
+{
+    for (size_t i = 0; i < json_array_size(maker->studio->clashes); i++) {
+        put_clash(maker, i);
+    }
+}
+
 /* ---- whom it concerns ---- */
 
 static void add_once(const char **parts, size_t *n, size_t most, const char *words)
@@ -755,9 +762,7 @@ bool studio_make_review(struct maker *maker)
         (has_leftovers && has_edits && json_array_size(studio->clashes) == 0)) {
         maker_put_heading(maker, T(maker, MSG_STUDIO_REVIEW));
     }
-    for (size_t i = 0; i < json_array_size(studio->clashes); i++) {
-        put_clash(maker, i);
-    }
+    review_put_clashes(maker);
     const bool *is_folded = fold_put(maker, studio->edits);
     for (size_t i = 0; i < json_array_size(studio->edits); i++) {
         struct edit edit = edit_at(studio->edits, i);

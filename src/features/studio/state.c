@@ -8,6 +8,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/content/diff/copy_catalogue.h"
 #include "core/content/diff/shared.h"
+#include "core/content/diff/tile_order.h"
 #include "core/i18n/msg/studio.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
@@ -75,7 +76,7 @@ static bool load_catalogue(struct studio *studio, const json_t *copy)
         return false;
     }
     json_t *timelines =
-        forecast_is_concerned(studio->edits)
+        forecast_is_concerned(studio->edits) || forecast_is_concerned(studio->unplanned)
             ? studio_forecast(studio, studio->edits, studio->base, studio->timelines)
             : json_incref(studio->timelines);
     timetable_load(&studio->catalogue, timelines, &studio->derived);
@@ -127,6 +128,7 @@ static void load(struct studio *studio, const json_t *stored)
     json_t *draft = shared_rebase_edits(studio->features, studio->base, stored);
     json_t *copy = json_copy(studio->base), *unfit = edits_merge(copy, draft);
     json_t *edits = edits_between(studio->features, studio->base, copy);
+    tile_order_restate(edits, studio->base, copy, false);
     replace(&studio->clashes, clashes_list(unfit, draft));
     replace(&studio->edits, edits);
     replace(&studio->copy, copy);
@@ -389,6 +391,7 @@ static bool read_base(struct studio *studio, struct store *store)
         replace(&studio->base, json_incref(base));
         arena_reset(&studio->of_base);
         studio->in_force = (struct catalogue){0};
+        replace(&studio->former, NULL);
         replace(&studio->marks, guard_read_marks(store));
         replace(&studio->timelines, store_timelines(store, studio->station));
         publication_rows_fini(&studio->pending);
@@ -396,6 +399,18 @@ static bool read_base(struct studio *studio, struct store *store)
     }
     json_decref(base);
     return is_whole;
+}
+
+static struct record read_record(const struct studio *studio, struct store *store,
+                                 const struct publication *publication, struct arena *arena)
+{
+    struct record record = {.publication = *publication};
+    record.publication.is_going_back |=
+        studio->taken_back != NULL && str_equal(publication->id, studio->taken_back);
+    if (str_equal(publication->origin, studio->station)) {
+        record.terminals_n = publication_terminals(store, publication, arena, &record.terminals);
+    }
+    return record;
 }
 
 static void read_records(struct studio *studio, struct store *store)
@@ -407,15 +422,35 @@ static void read_records(struct studio *studio, struct store *store)
     studio->records_more = publication_count(store, studio->station) - (int64_t)studio->records_n;
     struct record *records = arena_array(&studio->read, studio->records_n, sizeof *records);
     for (size_t i = 0; i < studio->records_n; i++) {
-        records[i].publication = list[i];
-        records[i].publication.is_going_back |=
-            studio->taken_back != NULL && str_equal(list[i].id, studio->taken_back);
-        if (str_equal(list[i].origin, studio->station)) {
-            records[i].terminals_n =
-                publication_terminals(store, &list[i], &studio->read, &records[i].terminals);
-        }
+        records[i] = read_record(studio, store, &list[i], &studio->read);
     }
     studio->records = records;
+    studio->earlier = arena_alloc(&studio->read, sizeof *studio->earlier);
+    *studio->earlier = (struct earlier_record){.arena = &studio->read};
+}
+
+const struct record *studio_find_record(const struct studio *studio, const char *id)
+{
+    for (size_t i = 0; i < studio->records_n; i++) {
+        if (str_equal(studio->records[i].publication.id, id)) {
+            return &studio->records[i];
+        }
+    }
+    struct earlier_record *earlier = studio->earlier;
+    if (earlier->record != NULL && str_equal(earlier->record->publication.id, id)) {
+        return earlier->record;
+    }
+    struct store *store = studio->back->world.store;
+    const struct publication *found =
+        studio->records_more > 0 ? publication_find(store, studio->station, id, earlier->arena)
+                                 : NULL;
+    if (found == NULL) {
+        return NULL;
+    }
+    struct record *record = arena_alloc(earlier->arena, sizeof *record);
+    *record = read_record(studio, store, found, earlier->arena);
+    earlier->record = record;
+    return record;
 }
 
 /* What the hub has refused of this member's is theirs to mend; but not into a draft that is on its
@@ -646,6 +681,8 @@ void studio_close(struct studio *studio)
     arena_fini(&studio->derived);
     arena_fini(&studio->of_base);
     arena_fini(&studio->read);
+    json_decref(studio->former);
+    json_decref(studio->unplanned);
     json_decref(studio->parked);
     json_decref(studio->group);
     json_decref(studio->home.edits);

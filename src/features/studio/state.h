@@ -27,6 +27,12 @@ struct back_trial {
     bool needs_completion;
 };
 
+/* The publication that a page has last asked for although it is not among the latest ones. */
+struct earlier_record {
+    struct arena *arena;
+    const struct record *record; /* or NULL */
+};
+
 /* The latest change that was published from the home editor (home.h). */
 struct home_change {
     json_t *edits;               /* owned, or NULL */
@@ -63,8 +69,9 @@ struct studio {
     json_t *marks;                   /* of base: features/publishing/guard.h */
     json_t *timelines;               /* of base: core/content/catalogue/timetable.h */
     struct publication_rows pending; /* the publications that have yet to begin or end */
-    json_t *copy;                    /* … with the draft */
-    json_t *edits;                   /* between the two */
+    json_t *former;  /* publication_list_former_details, once there is a draft; else NULL */
+    json_t *copy;    /* … with the draft */
+    json_t *edits;   /* between the two */
     json_t *clashes; /* edits of the draft that wait for a decision, and are not in copy */
     json_t *history; /* the draft after each step */
     size_t step;     /* which of them it is now */
@@ -92,6 +99,7 @@ struct studio {
     size_t records_n;
     int64_t records_more;  /* earlier publications */
     int64_t records_asked; /* how often the member has asked for earlier ones */
+    struct earlier_record *earlier;
     const struct unpublished *drafts;
     size_t drafts_n;
     /* The records that the draft's edits could leave dangling. */
@@ -100,6 +108,7 @@ struct studio {
     const struct impact *impact;
     struct back_trial *back;
     const char *taken_back; /* In such a trial, the id of its publication; else NULL. */
+    json_t *unplanned;      /* In the trial of a planned publication, its edits; else NULL. */
     /* All stations with the draft if it goes to several or changes the calendar; else NULL. */
     const struct catalogue *everywhere;
     bool lacks_references; /* this is a kiosk, which knows only some of those records */
@@ -162,6 +171,9 @@ json_t *studio_forecast(const struct studio *studio, json_t *edits, const json_t
 void studio_read_references(struct studio *studio, struct store *store);
 /* Sets the first and the last day of the publication. */
 void studio_set_days(struct studio *studio, day_number first, day_number last);
+/* Returns the station's publication with this id, however old it is, or NULL. It is valid until
+ * studio_follow. */
+const struct record *studio_find_record(const struct studio *studio, const char *id);
 /* Returns a studio whose draft is what a take-back of this publication would change now. It is
  * valid until another one is tried, or until studio_follow. */
 const struct studio *studio_try_back(const struct studio *studio,

@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/diff/offer.h"
+#include "core/content/diff/tile_order.h"
 #include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/editor.h"
 #include "core/i18n/msg/studio.h"
@@ -62,27 +63,11 @@ void tiles_find(struct maker *maker)
 
 /* ---- places ---- */
 
-json_t *tiles_standing(const json_t *menu, size_t *large)
-{
-    const json_t *tiles = json_object_get(menu, KEY_ORDER);
-    json_t *ids = json_array();
-    *large = 0;
-    for (size_t i = 0; i < json_array_size(tiles); i++) {
-        const json_t *tile = json_array_get(tiles, i);
-        if (str_equal(json_word(tile, "size"), "large")) {
-            json_array_insert(ids, (*large)++, json_object_get(tile, "id"));
-        } else if (!str_equal(json_word(tile, "size"), "bar")) {
-            json_array_append(ids, json_object_get(tile, "id"));
-        }
-    }
-    return ids;
-}
-
 json_t *tiles_list_offered(const struct maker *maker, const json_t *content)
 {
     size_t large = 0;
     const struct menu *menu = maker->page.menu;
-    json_t *ids = tiles_standing(copy_object(content, maker->place.thing.kind, menu->id), &large);
+    json_t *ids = tile_order_list(copy_object(content, maker->place.thing.kind, menu->id), &large);
     for (const struct menu_item *item = menu->items; item < menu->items + menu->items_len; item++) {
         int place = json_place(ids, strchr(item->id, '.') + 1);
         if (place >= 0 && tiles_find_offer(maker->studio, item) == TILE_ENDED) {
@@ -97,7 +82,7 @@ bool tiles_place(json_t *after, const struct thing *tile, const char *onto)
 {
     size_t large = 0;
     json_t *word = json_string("large");
-    json_t *ids = tiles_standing(copy_object(after, tile->kind, tile->id), &large);
+    json_t *ids = tile_order_list(copy_object(after, tile->kind, tile->id), &large);
     int from = json_place(ids, tile->item), to = json_place(ids, onto);
     if (from >= 0 && to >= 0) {
         json_array_remove(ids, (size_t)from);
@@ -226,7 +211,7 @@ static void put_tile_tools(struct maker *maker, const json_t *menu, const json_t
     size_t large = 0;
     const struct thing *tile = &maker->place.thing;
     struct thing name = with_key(tile, "name");
-    json_t *ids = tiles_standing(menu, &large);
+    json_t *ids = tile_order_list(menu, &large);
     put_move(maker, ids, -1);
     put_move(maker, ids, 1);
     put_tool(maker, "rename", MSG_STUDIO_RENAME, "pen",

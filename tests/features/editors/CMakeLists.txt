@@ -29,3 +29,9 @@ foreach(part Forms Previews)
   yizhan_long_tests(${name})
   yizhan_test_seconds(25 ${name})
 endforeach()
+
+add_test(NAME editors_take_back COMMAND ${Python3_EXECUTABLE} -B test_take_back.py
+  WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
+set_tests_properties(editors_take_back PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")
+yizhan_long_tests(editors_take_back)
+yizhan_test_seconds(25 editors_take_back)

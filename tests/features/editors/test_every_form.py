@@ -85,9 +85,9 @@ def name_pattern(link):
     return re.sub(r"/edit/.*", "/edit", path) if IS_SAMPLE or "/page/" in path else path
 
 
-class Centre(StageTest):
-    def begin(self):
-        self.own = stations.start(self.stage, stations.CENTRE)
+class Editors(StageTest):
+    def begin(self, answers=stations.CENTRE):
+        self.own = stations.start(self.stage, answers)
         self.hub, self.first, self.second = self.own.hub, self.own.client, Client(self.own.hub.port)
         self.second.sign_in(self.hub.ctl("staff", "add", "--id", "zhao", "--name", "赵姐", "--role",
                                          "head", "--all-stations"))
@@ -135,8 +135,6 @@ class Centre(StageTest):
         submit(client, self.open(client, "content/notice"), 'id="editor"',
                {"f.title": title, "f.until": "2027-03-01", "do": "save"})
 
-
-class Forms(Centre):
     def send(self, client, page, mark, change, **more):
         """Sends the form, and again if the page has only warned."""
         name, value = change
@@ -166,6 +164,8 @@ class Forms(Centre):
         page = client.get(f"/counter/studio/{self.own.id}/back/_/{publication}")
         submit(client, page, 'data-part="back"')
 
+
+class Forms(Editors):
     def publish_and_compare(self, client, page, base):
         before = {row["op"] for row in self.hub.rows("SELECT op FROM publication")}
         self.publish(client, page)
@@ -294,7 +294,7 @@ def drop_clock(texts):
     return re.sub(r"^(.*?)\d\d:\d\d", r"\1", texts, count=1)
 
 
-class Previews(Centre):
+class Previews(Editors):
     begins = datetime.datetime(2027, 1, 11, 10, tzinfo=BEIJING)  # the day before the legal advice
 
     def read_card(self, page):

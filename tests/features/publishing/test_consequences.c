@@ -85,6 +85,7 @@ static void test_take_back_is_reviewed(void)
         OK);
     editor_do(&editor, "@tiles/menu/resident/rooms rename =草稿 @records record.* back");
     CHECK(editor_reads(&editor, "“新苑”没有了，名册里还有 1 位居民"));
+    CHECK(editor_reads(&editor, "原来的住址都还留着") && !editor_reads(&editor, "请先"));
     CHECK(catalogue_find_estate(store_catalogue(hub), "e1") != NULL);
     editor_do(&editor, "back @review");
     CHECK(editor_reads(&editor, "草稿") && !editor_reads(&editor, "新苑"));

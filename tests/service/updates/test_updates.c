@@ -324,9 +324,10 @@ static void check_take_back_spares_a_form_in_use(const json_t *old)
     json_object_set_new(own, "id", json_string("ours"));
     json_object_del(own, "subjects");
     json_object_set_new(content, "service/ours", own);
-    struct edit_outcome outcome = outcome_work_out(
-        (struct outcome_rules){mechanisms, NULL, day_of_instant(TEST_NOW), MERGE_UNDO, false},
-        content, undoing);
+    struct edit_outcome outcome =
+        outcome_work_out((struct outcome_rules){mechanisms, NULL, day_of_instant(TEST_NOW),
+                                                MERGE_UNDO, false, false},
+                         content, undoing);
     CHECK(json_object_get(outcome.copy, "request/s1-key-keep") != NULL);
     CHECK(json_array_size(outcome.leftover) > 0);
     CHECK(json_equal(json_object_get(outcome.copy, "request/s1-home-repair"),
@@ -372,20 +373,6 @@ static void test_a_station_of_the_first_wizard(void)
     json_decref(old);
 }
 
-static void test_every_programme_is_one_publication(void)
-{
-    json_decref(content);
-    read_demo();
-    read_editions();
-    make_old_station(SECOND_WIZARD, NULL);
-    read_editions();
-    CHECK(str_starts(list("s1"), " shared.calendar.2027 "));
-    take_all();
-    CHECK(strstr(list("s1"), " request.home-repair") != NULL);
-    take_all();
-    CHECK_STR(list("s1"), "");
-}
-
 static void begin_demo(void)
 {
     updates_fini(&updates);
@@ -394,6 +381,18 @@ static void begin_demo(void)
     json_decref(content);
     read_demo();
     read_editions();
+}
+
+static void test_every_programme_is_one_publication(void)
+{
+    begin_demo();
+    make_old_station(SECOND_WIZARD, NULL);
+    read_editions();
+    CHECK(str_starts(list("s1"), " shared.calendar.2027 "));
+    take_all();
+    CHECK(strstr(list("s1"), " request.home-repair") != NULL);
+    take_all();
+    CHECK_STR(list("s1"), "");
 }
 
 static void begin_old_station(int edition, const char *names)

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/content/diff/digest.h"
+#include "core/content/diff/tile_order.h"
 
 bool edit_is_of_timetable(const struct edit *edit)
 {
@@ -167,6 +168,7 @@ enum edit_fit edit_merge(struct merge *merge, json_t *copy, const struct edit *e
 
 json_t *edits_merge(json_t *copy, const json_t *edits)
 {
+    tile_order_prepare(copy, edits);
     /* edit_is_stale_size reads only objects that the edits name. */
     json_t *before = json_object(), *others = json_array();
     char name[THING_NAME_SIZE];
