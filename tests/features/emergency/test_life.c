@@ -418,7 +418,8 @@ static void test_a_promise_at_night_calls_staff(const char *content)
     }
     bool has_keys = str_equal(content, "kiosk-config") || strstr(content, "/8f451ba1/") != NULL ||
                     strstr(content, "/980583e1/") != NULL ||
-                    strstr(content, "/bcb53ca8/") != NULL || strstr(content, "/e2723c1e/") != NULL;
+                    strstr(content, "/bcb53ca8/") != NULL ||
+                    strstr(content, "/e2723c1e/") != NULL || strstr(content, "/eb97a5e2/") != NULL;
     CHECK(has_flood == !has_keys);
     arena_fini(&arena);
     scene_stop(&scene);

@@ -1,5 +1,6 @@
 # What earlier releases left behind, used by today's programs. Each NAME.tar.xz is one release.
-foreach(release 6ec1134 9652cf89 78d5200c 110ee341 8f451ba1 980583e1 bcb53ca8 e2723c1e)
+foreach(release 6ec1134 9652cf89 78d5200c 110ee341 8f451ba1 980583e1 bcb53ca8 e2723c1e
+    eb97a5e2)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${release}.tar.xz)
   file(ARCHIVE_EXTRACT INPUT ${CMAKE_CURRENT_SOURCE_DIR}/${release}.tar.xz
     DESTINATION ${CMAKE_CURRENT_BINARY_DIR})
@@ -69,12 +70,14 @@ kept_tests_on_both_engines(980583e1 programs features held later care planned cl
 kept_tests_on_both_engines(bcb53ca8 programs features held later care planned closed additions
   timetable publications updates)
 kept_tests_on_both_engines(e2723c1e programs features held later care planned closed additions
-  timetable publications updates)
+  timetable publications updates drafts_of_08)
+kept_tests_on_both_engines(eb97a5e2 programs features held later care planned closed additions
+  timetable publications updates slips)
 kept_test(kept_requests_980583e1 test_requests.py 980583e1)
 yizhan_long_tests(kept_requests_980583e1)
-kept_tests_on_both_engines(e2723c1e going_back drafts_of_08)
-yizhan_extra_tests(kept_going_back_e2723c1e_postgres)
-yizhan_sample(kept_going_back_e2723c1e a_restore_of_the_old_copy)
+kept_tests_on_both_engines(eb97a5e2 going_back)
+yizhan_extra_tests(kept_going_back_eb97a5e2_postgres)
+yizhan_sample(kept_going_back_eb97a5e2 a_restore_of_the_old_copy)
 kept_test(kept_care_9652cf89 test_care.py 9652cf89)
 yizhan_long_tests(kept_care_9652cf89)
 foreach(subject programs features held later care)
@@ -106,20 +109,23 @@ foreach(subject programs features held later care planned holidays timetable pub
   yizhan_extra_tests(kept_${subject}_8f451ba1_postgres)
 endforeach()
 foreach(subject programs features held later care planned closed timetable publications updates)
-  yizhan_extra_tests(kept_${subject}_980583e1_postgres kept_${subject}_bcb53ca8_postgres)
+  yizhan_extra_tests(kept_${subject}_980583e1_postgres kept_${subject}_bcb53ca8_postgres
+    kept_${subject}_e2723c1e_postgres)
 endforeach()
-yizhan_extra_tests(kept_additions_bcb53ca8_postgres)
+yizhan_extra_tests(kept_additions_bcb53ca8_postgres kept_additions_e2723c1e_postgres
+  kept_drafts_of_08_e2723c1e_postgres)
 
 # In CI, the second release and the one before the latest take turns (.ci/rotating). They stand for
 # the releases between them.
 yizhan_extra_tests(kept_programs_78d5200c kept_features_78d5200c kept_held_78d5200c)
 foreach(subject programs features held later care planned updates)
-  yizhan_extra_tests(kept_${subject}_8f451ba1 kept_${subject}_980583e1)
+  yizhan_extra_tests(kept_${subject}_8f451ba1 kept_${subject}_980583e1 kept_${subject}_bcb53ca8)
 endforeach()
-yizhan_extra_tests(kept_closed_980583e1)
+yizhan_extra_tests(kept_closed_980583e1 kept_closed_bcb53ca8 kept_additions_bcb53ca8)
 
 # For these subjects, CI has the oldest and the latest release.
 yizhan_extra_tests(kept_timetable_9652cf89 kept_timetable_78d5200c kept_publications_78d5200c
   kept_care_78d5200c kept_timetable_110ee341 kept_publications_110ee341
   kept_timetable_8f451ba1 kept_publications_8f451ba1 kept_timetable_980583e1
-  kept_publications_980583e1 kept_timetable_bcb53ca8 kept_publications_bcb53ca8)
+  kept_publications_980583e1 kept_timetable_bcb53ca8 kept_publications_bcb53ca8
+  kept_timetable_e2723c1e kept_publications_e2723c1e)

@@ -16,15 +16,17 @@ from sealed import find_in_clear
 from stage import wait_until
 
 # A hub never writes these tables.
-KIOSK_TABLES = {"alarm_name", "board", "desk_copy", "desk_slip", "vault_key", "vault_reader",
-                "vault_row"}
+KIOSK_TABLES = {"alarm_name", "board", "desk_copy", "desk_slip", "use_open", "vault_key",
+                "vault_reader", "vault_row"}
 # This table has rows only in the middle of a transfer.
 TRANSFER_TABLE = "stage"
 # From version 0.7 on, the hub files a sensor's task even at a station whose kiosks are retired,
 # so none waits in its data. The four archives before that have rows in this table.
-UNUSED_TABLES = {"sensor_unfiled"} if FACTS["commit"] in ("bcb53ca8", "e2723c1e") else set()
-# Version 0.8 records a look only at an overdue loan with a phone number, and its data has none.
-UNUSED_TABLES |= {"loan_look"} if FACTS["commit"] == "e2723c1e" else set()
+UNUSED_TABLES = {"sensor_unfiled"} if "additions" in FACTS else set()
+# From 0.8 on, a look is recorded only at an overdue loan with a phone number. The data has none.
+UNUSED_TABLES |= {"loan_look"} if FACTS["commit"] in ("e2723c1e", "eb97a5e2") else set()
+# Version 0.9 keeps a booking's news in holder_terms, and nothing else in its data makes such a row.
+UNUSED_TABLES |= {"staff_item"} if FACTS["commit"] == "eb97a5e2" else set()
 FILED_ONLINE = FACTS["request_slip"].rsplit("/T/", 1)[1].split(".")[0]
 YEAR_S = 365 * 86400
 

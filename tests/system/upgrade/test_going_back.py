@@ -112,7 +112,8 @@ class GoingBackTest(KeptTest):
 
     def leave_older_traces(self):
         """The older hub notes its own version. A copy from before the upgrade has no newer one."""
-        self.hub.execute("UPDATE meta SET value = '0.7.0/52' WHERE key = 'feed_release'")
+        self.hub.execute("UPDATE meta SET value = '0.9.0+20270108.201535/57'"
+                         " WHERE key = 'feed_release'")
         self.hub.execute("DELETE FROM meta WHERE key = 'checked_restore'")
         if glob.glob(self.hub.db + ".replaced-*"):
             self.hub.execute("DELETE FROM meta WHERE key LIKE 'newest_release%'")

@@ -17,7 +17,7 @@ IS_SHUT_ON_FRIDAY = "called_off" in FACTS["later"][0]
 CARE_LADDERS = "SELECT ref, began_at FROM ladder WHERE topic = 'care' ORDER BY ref"
 ALERTS = {"silent": "设备很久没测到动静", "not_called": "还没报平安", "no_reply": "电话没人接",
           "curtain": "窗帘两天没拉开", "door": "没开门", "reported": "没开门", "whistle": "已经吹哨"}
-if FACTS["commit"] == "e2723c1e":  # Her last entry announces an absence. Her alert is still open.
+if "turns" in FACTS["later"][0]:  # Her last entry announces an absence. Her alert is still open.
     ALERTS["door"] = "12月20日出门.*到现在还没联系上"
 
 

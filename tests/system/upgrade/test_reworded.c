@@ -139,8 +139,9 @@ static void test_new_records(void)
 
 int main(void)
 {
-    static const char *const releases[] = {"6ec1134",  "9652cf89", "78d5200c", "110ee341",
-                                           "8f451ba1", "980583e1", "bcb53ca8", "e2723c1e"};
+    static const char *const releases[] = {"6ec1134",  "9652cf89", "78d5200c",
+                                           "110ee341", "8f451ba1", "980583e1",
+                                           "bcb53ca8", "e2723c1e", "eb97a5e2"};
     int with_phrases = 0;
     make_wordings(&arena);
     for (size_t i = 0; i < sizeof releases / sizeof releases[0]; i++) {

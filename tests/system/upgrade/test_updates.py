@@ -14,7 +14,7 @@ from system.upgrade.users import expect, text
 RECORDS = ("SELECT ticket, session, starts_at, ends_at, seats, state FROM booking ORDER BY ticket",
            "SELECT * FROM request ORDER BY ticket")
 ESCORT = {"request.escort"}
-LATEST = "e2723c1e"  # Its demo station may have nothing to update.
+LATEST = "eb97a5e2"  # Its demo station may have nothing to update.
 OWN_COST = "人工免费，20 元以内的配件也免费"
 
 

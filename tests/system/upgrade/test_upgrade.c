@@ -88,6 +88,7 @@ static const char fifth_release[] = "8f451ba1";
 static const char sixth_release[] = "980583e1";
 static const char seventh_release[] = "bcb53ca8";
 static const char eighth_release[] = "e2723c1e";
+static const char ninth_release[] = "eb97a5e2";
 
 struct place {
     char folder[FOLDER_SIZE];
@@ -327,6 +328,8 @@ int main(int argc, char **argv)
     CHECK(test_killed(seventh_release, STORE_KIOSK, stride) > 0);
     CHECK(test_killed(eighth_release, STORE_HUB, stride) > 0);
     CHECK(test_killed(eighth_release, STORE_KIOSK, stride) > 0);
+    CHECK(test_killed(ninth_release, STORE_HUB, stride) > 0);
+    CHECK(test_killed(ninth_release, STORE_KIOSK, stride) > 0);
     test_copy_has_its_time();
     test_no_room();
     test_hub_runs();
