@@ -4,6 +4,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <string.h>
 
 static inline bool ascii_is_digit(int64_t c)
 {
@@ -13,6 +14,12 @@ static inline bool ascii_is_digit(int64_t c)
 static inline bool ascii_is_letter(int64_t c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+}
+
+/* Returns the number of digits at the start of the text. */
+static inline size_t ascii_count_digits(const char *text)
+{
+    return strspn(text, "0123456789");
 }
 
 #endif

@@ -104,7 +104,7 @@ void utf8_drop_last(char *text)
     size_t len = strlen(text);
     while (len > 0) {
         len--;
-        if (((unsigned char)text[len] & 0xc0) != 0x80) {
+        if (!utf8_is_continuation(text[len])) {
             break;
         }
     }

@@ -11,6 +11,11 @@
 uint32_t utf8_next(const char *text, size_t len, size_t *bytes);
 bool utf8_is_valid(const char *text, size_t len);
 size_t utf8_count(const char *text);
+/* Whether the byte continues a code point, so that a text must not be cut before it. */
+static inline bool utf8_is_continuation(char byte)
+{
+    return ((unsigned char)byte & 0xC0) == 0x80;
+}
 /* One character of Chinese writing, 〇 among them; no punctuation, no kana. */
 bool utf8_is_chinese(uint32_t point);
 /* Writes one code point; to holds 4 bytes; returns how many it took. */

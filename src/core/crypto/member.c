@@ -5,6 +5,7 @@
 
 #include <sodium.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 
 static_assert(MEMBER_SALT_SIZE == crypto_pwhash_SALTBYTES, "argon2id's salt");
@@ -18,7 +19,7 @@ const struct contact_cost member_cost_real = {.memory_bytes = 64U << 20, .passes
 
 bool pin_is_usable(const char *pin)
 {
-    if (strlen(pin) != PIN_SIZE - 1 || strspn(pin, "0123456789") != PIN_SIZE - 1) {
+    if (strlen(pin) != PIN_SIZE - 1 || ascii_count_digits(pin) != PIN_SIZE - 1) {
         return false;
     }
     int step = pin[1] - pin[0];

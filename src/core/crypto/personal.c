@@ -5,6 +5,8 @@
 
 #include <sodium.h>
 
+#include "base/ascii.h"
+
 static_assert(SEAL_OVERHEAD == crypto_box_SEALBYTES, "a sealed box's overhead");
 static_assert(SALT_SIZE == crypto_pwhash_SALTBYTES, "argon2id's salt");
 
@@ -80,7 +82,7 @@ enum status contact_key(const char *phone, const unsigned char salt[SALT_SIZE],
                         const struct contact_cost *cost, unsigned char out[HASH_SIZE])
 {
     size_t len = strlen(phone);
-    if (len < PHONE_DIGITS_MIN || len > PHONE_DIGITS_MAX || strspn(phone, "0123456789") != len) {
+    if (len < PHONE_DIGITS_MIN || len > PHONE_DIGITS_MAX || ascii_count_digits(phone) != len) {
         return ERR_PARSE;
     }
     unsigned char key[HASH_SIZE];

@@ -3,6 +3,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/base32.h"
 
 enum { NUMBER_LEN = TICKET_SIZE - 1, DATA_LEN = NUMBER_LEN - 1, ENROLMENT_MAX = 32767 };
@@ -103,7 +104,7 @@ uint32_t number_short(const char ticket[TICKET_SIZE])
 
 bool number_parse_short(const char *text, uint32_t *out)
 {
-    if (strlen(text) != NUMBER_SHORT_DIGITS || strspn(text, "0123456789") != NUMBER_SHORT_DIGITS) {
+    if (strlen(text) != NUMBER_SHORT_DIGITS || ascii_count_digits(text) != NUMBER_SHORT_DIGITS) {
         return false;
     }
     *out = 0;

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "core/fleet/address_change.h"
 #include "core/store/ops/fleet.h"
@@ -13,7 +14,7 @@ static bool is_port(const char *rest)
 {
     int64_t port = 0;
     char text[16];
-    size_t digits = strspn(rest, "0123456789");
+    size_t digits = ascii_count_digits(rest);
     bool is_end = rest[digits] == '\0' || str_equal(rest + digits, "/");
     if (!is_end || digits >= sizeof text) {
         return false;

@@ -2,14 +2,13 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/i18n/msg/counter.h"
 #include "core/i18n/msg/tables.h"
 #include "core/pages/steps.h"
 #include "core/parse/moment.h"
-
-#define DIGITS "0123456789"
 
 enum { NUMBER_MOST = 9, PHONE_MOST = 12, CODE_MOST = 64 };
 
@@ -63,7 +62,7 @@ static void read_text(struct ledger_call *call, struct ledger_field *field, cons
         if (is_number || field->kind == LEDGER_FIELD_CODE) {
             value = drop(call->arena, value, field->kind == LEDGER_FIELD_PHONE ? " -" : " ");
         }
-        if (is_number && value[strspn(value, DIGITS)] != '\0') {
+        if (is_number && value[ascii_count_digits(value)] != '\0') {
             field->error = LT(call, MSG_LEDGER_DIGITS);
         } else if (utf8_count(value) > (size_t)field->most) {
             field->error = LF(call, MSG_COUNTER_STUDIO_MOST, LN(call, field->most));

@@ -39,7 +39,7 @@ static void keep(struct ledger_place *place, const char *name, const char *text,
     size_t len = 0;
     for (size_t n = 0; text[len] != '\0' && n < most && n < LEDGER_TEXT_MOST; n++) {
         size_t from = len++;
-        while (((unsigned char)text[len] & 0xC0) == 0x80 && len - from < 4) {
+        while (utf8_is_continuation(text[len]) && len - from < 4) {
             len++;
         }
     }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/buf.h"
 #include "core/i18n/msg/common.h"
 #include "core/i18n/msg/content_checks.h"
@@ -68,7 +69,7 @@ static const char *expand_month_name(const char *word, struct arena *arena)
     int month = -1;
     for (size_t len = 0; *word != '\0'; word += len + strspn(word + len, " ,")) {
         len = strcspn(word, " ,");
-        bool is_number = len > 0 && strspn(word, DIGITS) == len;
+        bool is_number = len > 0 && ascii_count_digits(word) == len;
         int named = find_word(MSG_MOMENT_MONTHS, word, len, true);
         if (is_number && len <= 2 && day == NULL) {
             day = arena_strndup(arena, word, len);
@@ -90,7 +91,7 @@ static const char *expand_month_name(const char *word, struct arena *arena)
 static const char *expand_numbers(const char *word, enum lang lang, struct arena *arena)
 {
     const char *month = text_get(LANG_ZH, MSG_TYPED_MONTH);
-    size_t len = strlen(word), first = strspn(word, DIGITS);
+    size_t len = strlen(word), first = ascii_count_digits(word);
     if (first == len) {
         return len == 4 ? arena_printf(arena, "%.2s%s%s", word, month, word + 2) : word;
     }
@@ -142,7 +143,7 @@ const char *moment_read_day(const char *text, struct moment_window window, enum 
 
 int32_t moment_read_birth_year(const char *word, day_number today)
 {
-    size_t digits = strspn(word, DIGITS);
+    size_t digits = ascii_count_digits(word);
     const char *unit = word + digits + strspn(word + digits, " ");
     enum msg units = digits == 4 ? MSG_TYPED_YEAR : MSG_MOMENT_YEARS_OLD;
     if (digits == 0 || digits > 4 ||
@@ -160,7 +161,7 @@ const char *moment_read_time(const char *text, enum lang lang, struct arena *are
     const char *word = typed_word(arena, text), *whole = word;
     size_t len = strlen(word);
     int32_t second = 0;
-    if (len <= 4 && strspn(word, DIGITS) == len) {
+    if (len <= 4 && ascii_count_digits(word) == len) {
         whole = len <= 2 ? arena_printf(arena, "%s:00", word)
                          : arena_printf(arena, "%.*s:%s", (int)len - 2, word, word + len - 2);
     }

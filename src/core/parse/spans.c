@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/text.h"
 #include "core/parse/value.h"
@@ -48,7 +49,7 @@ static char *normalise(struct arena *arena, const char *text)
 
 static enum typed_result read_time(struct arena *arena, const char *text, size_t len, int32_t *out)
 {
-    bool is_bare_hour = strspn(text, "0123456789") >= len;
+    bool is_bare_hour = ascii_count_digits(text) >= len;
     return typed_clock(arena_printf(arena, "%.*s%s", (int)len, text, is_bare_hour ? ":00" : ""),
                        out);
 }

@@ -3,13 +3,12 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/i18n/msg/common.h"
 #include "core/i18n/text.h"
 #include "core/parse/sign.h"
-
-#define DIGITS "0123456789"
 
 const char *typed_word(struct arena *arena, const char *text)
 {
@@ -97,7 +96,7 @@ static bool take_spelt(const char **at, int32_t *out)
 static bool take_number(const char **at, struct number *out)
 {
     enum { DIGITS_MAX = 8 };
-    *out = (struct number){.digits = strspn(*at, DIGITS)};
+    *out = (struct number){.digits = ascii_count_digits(*at)};
     if (out->digits == 0 || out->digits > DIGITS_MAX) {
         return take_spelt(at, &out->value);
     }
@@ -129,7 +128,7 @@ bool typed_weekday(const char *word, enum weekday *out)
 bool typed_is_house_number(const char *before, const char *behind)
 {
     enum { DIGITS_MAX = 3 };
-    size_t digits = strspn(behind, DIGITS), len = strlen(before);
+    size_t digits = ascii_count_digits(behind), len = strlen(before);
     bool has_number = (digits > 0 && digits <= DIGITS_MAX) ||
                       (digits == 0 && len > 0 && isalnum((unsigned char)before[len - 1]));
     behind += digits;
@@ -145,8 +144,9 @@ bool typed_flag(const char *word, bool *out)
 
 const char *typed_number(struct arena *arena, const char *word)
 {
-    size_t first = strspn(word, DIGITS), len = strlen(word);
-    if (first >= 1 && first <= 3 && word[first] == ',' && strspn(word + first + 1, DIGITS) == 3) {
+    size_t first = ascii_count_digits(word), len = strlen(word);
+    if (first >= 1 && first <= 3 && word[first] == ',' &&
+        ascii_count_digits(word + first + 1) == 3) {
         word = arena_printf(arena, "%.*s%s", (int)first, word, word + first + 1);
         len--;
     }

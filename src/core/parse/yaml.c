@@ -42,23 +42,18 @@ static struct place place_of(const struct loader *loader, yaml_mark_t mark)
     return (struct place){(int)mark.line + 1, column_of(loader, mark.index, (int)mark.column + 1)};
 }
 
-static bool is_inside_character(char byte)
-{
-    return ((unsigned char)byte & 0xC0) == 0x80;
-}
-
 /* The parser counts characters. Its marks come nearly in order, so the way is short. */
 static size_t byte_of(struct loader *loader, yaml_mark_t mark)
 {
     for (; loader->characters < mark.index && loader->byte < loader->len; loader->characters++) {
         do {
             loader->byte++;
-        } while (loader->byte < loader->len && is_inside_character(loader->text[loader->byte]));
+        } while (loader->byte < loader->len && utf8_is_continuation(loader->text[loader->byte]));
     }
     for (; loader->characters > mark.index; loader->characters--) {
         do {
             loader->byte--;
-        } while (loader->byte > 0 && is_inside_character(loader->text[loader->byte]));
+        } while (loader->byte > 0 && utf8_is_continuation(loader->text[loader->byte]));
     }
     return loader->skipped + loader->byte;
 }

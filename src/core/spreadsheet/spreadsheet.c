@@ -4,12 +4,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/parse/sign.h"
 #include "core/spreadsheet/gather.h"
-
-#define DIGITS "0123456789"
 
 /* ---- gathering ---- */
 
@@ -105,7 +104,7 @@ const char *gather_unguard(struct gather *gather, const char *text)
     size_t len = strlen(text);
     return text[0] == '=' && text[1] == '"' && strchr(text + 2, '"') == text + len - 1
                ? arena_strndup(gather->arena, text + 2, len - 3)
-               : text + (text[0] == '\'' && strspn(text + 1, DIGITS) > 0);
+               : text + (text[0] == '\'' && ascii_count_digits(text + 1) > 0);
 }
 
 void gather_merge(struct gather *gather, struct span span)
@@ -221,9 +220,9 @@ const char *sheet_cell_name(size_t row, size_t column, struct arena *arena)
 /* Spreadsheets believe in 29 February 1900, so their count is right from day 61 on. */
 bool workbook_day(const struct workbook *book, const char *number, day_number *out)
 {
-    size_t whole = strspn(number, DIGITS);
+    size_t whole = ascii_count_digits(number);
     const char *rest = number + whole + (number[whole] == '.');
-    if (whole == 0 || whole > 5 || rest[strspn(rest, DIGITS)] != '\0') {
+    if (whole == 0 || whole > 5 || rest[ascii_count_digits(rest)] != '\0') {
         return false;
     }
     day_number days = (day_number)strtol(number, NULL, 10);
@@ -234,9 +233,9 @@ bool workbook_day(const struct workbook *book, const char *number, day_number *o
 
 const char *spreadsheet_digits(const char *text, struct arena *arena, size_t *zeros)
 {
-    size_t whole = strspn(text, DIGITS);
+    size_t whole = ascii_count_digits(text);
     const char *fraction = text + whole + (text[whole] == '.');
-    size_t places = strspn(fraction, DIGITS);
+    size_t places = ascii_count_digits(fraction);
     const char *end = fraction + places;
     int64_t power = 0;
     *zeros = 0;

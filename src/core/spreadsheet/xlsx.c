@@ -6,6 +6,7 @@
 #include <expat.h>
 #include <zip.h>
 
+#include "base/ascii.h"
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/spreadsheet/gather.h"
@@ -303,7 +304,7 @@ static void read_styles(struct xlsx *x)
 static const char *take_place(const char *at, size_t *row, size_t *column)
 {
     size_t letters = strspn(at, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
-    size_t digits = strspn(at + letters, "0123456789"), n = 0;
+    size_t digits = ascii_count_digits(at + letters), n = 0;
     if (letters == 0 || letters > 3 || digits == 0 || digits > 7 || at[letters] == '0') {
         return NULL;
     }

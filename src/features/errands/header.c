@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "core/i18n/msg/errands.h"
 #include "core/i18n/word_list.h"
@@ -281,9 +282,9 @@ static struct column_survey survey(const struct errand_header *header, size_t at
             found.sample = found.sample != NULL ? found.sample : cell.text;
             found.cells++;
             found.legal_kinds += word_list_has(MSG_ERRAND_WORDS_LEGAL_KINDS, word);
-            found.numbers += word[strspn(word, "0123456789")] == '\0';
+            found.numbers += word[ascii_count_digits(word)] == '\0';
             found.durations +=
-                word_list_has(MSG_ERRAND_WORDS_DURATIONS, word + strspn(word, "0123456789"));
+                word_list_has(MSG_ERRAND_WORDS_DURATIONS, word + ascii_count_digits(word));
         }
     }
     return found;

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/i18n/msg/errands.h"
@@ -109,7 +110,7 @@ static bool take_aside(struct sheet_reading *reading)
     }
     int role = first < sheet->columns ? reading->header->columns[first].role : COLUMN_UNUSED;
     if (errand_header_is_empty_row(sheet, reading->row, list->arena) ||
-        (is_alone && text[strspn(text, DIGITS)] == '\0') ||
+        (is_alone && text[ascii_count_digits(text)] == '\0') ||
         errand_header_read_role(sheet_cell(sheet, reading->row, name).text, list->arena) ==
             ERRAND_NAME) {
         return true;
@@ -178,7 +179,7 @@ static const char *check_cell(struct sheet_reading *reading, size_t at)
         find_fault(reading, MSG_ERRAND_LIST_SPOILT, at);
     } else if (cell.has_struck || cell.is_hidden) {
         reading->doubt = text_get(reading->list->lang, MSG_ERRAND_LIST_IS_STRUCK);
-    } else if (is_phone && strspn(text, DIGITS) == strlen(text) &&
+    } else if (is_phone && ascii_count_digits(text) == strlen(text) &&
                strlen(text) >= LANDLINE_WITHOUT_ZERO && strchr("01", text[0]) == NULL &&
                !str_starts(text, "400") && !str_starts(text, "800")) {
         reading->doubt = ERRAND_SAY(reading->list, MSG_ERRAND_LIST_LACKS_ZERO, text);
@@ -194,7 +195,7 @@ static const char *word_paper(struct sheet_reading *reading, const char *paper)
     const char *need = get_cell(reading, reading->cells, COLUMN_PAPER_NEED);
     const char *all[] = {get_cell(reading, reading->cells, COLUMN_PAPER_FORM),
                          str_equal(copies, "0") ? ""
-                         : copies[0] != '\0' && copies[strspn(copies, DIGITS)] == '\0'
+                         : copies[0] != '\0' && copies[ascii_count_digits(copies)] == '\0'
                              ? WRITE(reading, MSG_ERRAND_LIST_COPIES, copies)
                              : copies,
                          says(reading, MSG_ERRAND_WORDS_YES, need) ? ""

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "core/store/internal.h"
 
@@ -78,7 +79,7 @@ bool label_may_be_cut(const char *text, const char *group, const char *body)
     }
     const char *rest = body + strlen(group);
     size_t letters = strspn(rest, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
-    size_t digits = strspn(rest + letters, "0123456789");
+    size_t digits = ascii_count_digits(rest + letters);
     if (rest[letters + digits] != '\0' || letters >= LABEL_MARK_SIZE) {
         return false;
     }

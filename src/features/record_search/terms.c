@@ -316,7 +316,7 @@ static void join_phones(char *text)
 
 static struct sought_term make_term(const char *text, struct arena *arena)
 {
-    size_t len = text[0] == '<' ? strspn(text + 1, DIGITS) : 0;
+    size_t len = text[0] == '<' ? ascii_count_digits(text + 1) : 0;
     if (len < PHONE_END || text[len + 2] != '\0') {
         return (struct sought_term){.text = text, .spelt = spelt_make(text, arena)};
     }
@@ -337,7 +337,7 @@ static void mark_door(const char *typed, struct terms *terms, struct arena *aren
 {
     const char *dash = strchr(typed, '-');
     int dashes = 0;
-    for (; dash != NULL && *dash == '-'; dash += 1 + strspn(dash + 1, DIGITS)) {
+    for (; dash != NULL && *dash == '-'; dash += 1 + ascii_count_digits(dash + 1)) {
         dashes++;
     }
     if (dashes != 2) {

@@ -1,6 +1,7 @@
 /* The register as a table. The screen masks phone numbers; a manager's export has all details. */
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/register.h"
@@ -148,7 +149,7 @@ static void add_columns(const struct table *table)
 static const char *mask_phone(struct ledger_call *call, const char *phone)
 {
     size_t len = strlen(phone);
-    if (len <= PHONE_TAIL || phone[strspn(phone, "0123456789")] != '\0') {
+    if (len <= PHONE_TAIL || phone[ascii_count_digits(phone)] != '\0') {
         return len > 0 ? "****" : NULL;
     }
     return LP(call, "%.*s%s**** %s", len == MOBILE_DIGITS ? MOBILE_HEAD : 0, phone,

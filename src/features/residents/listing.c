@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/hash.h"
 #include "base/str.h"
 #include "base/utf8.h"
@@ -311,7 +312,7 @@ struct listing_words listing_parse_words(const char *typed, struct arena *arena)
         }
     }
     *end = '\0';
-    struct listing_words words = {typed, digits[strspn(digits, "0123456789")] == '\0' ? digits : "",
+    struct listing_words words = {typed, digits[ascii_count_digits(digits)] == '\0' ? digits : "",
                                   0};
     if (words.digits[0] != '0') {
         (void)str_to_int(words.digits, 1, INT32_MAX, &words.number);

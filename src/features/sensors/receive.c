@@ -7,6 +7,7 @@
 
 #include "base/later.h"
 #include "base/str.h"
+#include "base/utf8.h"
 #include "core/domain/number.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/msg/alarms.h"
@@ -205,7 +206,7 @@ static const char *say_place(struct report *report, enum lang lang)
     const char *place =
         sensor_device_place(report->catalogue, &report->device, lang, &report->arena);
     size_t len = strnlen(place, ALARM_WORDS_SIZE - 1);
-    while (((unsigned char)place[len] & 0xC0) == 0x80) {
+    while (utf8_is_continuation(place[len])) {
         len--;
     }
     return arena_strndup(&report->arena, place, len);

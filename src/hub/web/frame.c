@@ -1,6 +1,7 @@
 #include "hub/web/frame.h"
 
 #include "base/str.h"
+#include "base/utf8.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/fleet/trouble.h"
 #include "core/i18n/msg/administration.h"
@@ -295,7 +296,7 @@ static void put_own_menu(const struct turn *turn, struct html *html)
 {
     const char *name = turn->member.name;
     size_t initial = name[0] != '\0';
-    while (((unsigned char)name[initial] & 0xC0) == 0x80) {
+    while (utf8_is_continuation(name[initial])) {
         initial++;
     }
     struct web_button language = switch_language(html, NULL);

@@ -4,6 +4,7 @@
 
 #include "base/hash.h"
 #include "base/str.h"
+#include "base/utf8.h"
 #include "core/i18n/msg/kiosk.h"
 #include "kiosk/accessibility/narrate.h"
 #include "service/intent/action.h"
@@ -85,7 +86,7 @@ static void put_typed(const struct telling *telling, const struct draw_node *nod
     const struct listener *listener = telling->listener;
     int now = narrate_count_of(node);
     const char *last = node->value + strlen(node->value);
-    while (last > node->value && (*--last & 0xC0) == 0x80)
+    while (last > node->value && utf8_is_continuation(*--last))
         ;
     if (before == 0) {
         narrate_text(listener, node->name, telling->out);

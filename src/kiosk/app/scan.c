@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/utf8.h"
 #include "base/wipe.h"
 #include "core/crypto/badge.h"
 #include "core/crypto/ticket.h"
@@ -255,7 +256,7 @@ static void shorten(const char *text, char out[CONTENT_ID_SIZE])
     char plain[BURST_MAX + 1];
     size_t n = 0;
     for (const char *at = text; *at != '\0' && n < BURST_MAX; at++) {
-        if ((*at & 0xC0) != 0x80) {
+        if (!utf8_is_continuation(*at)) {
             plain[n++] = *at >= ' ' && *at <= '~' ? *at : '?';
         }
     }

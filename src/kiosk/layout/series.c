@@ -3,6 +3,8 @@
 
 #include "kiosk/layout/column.h"
 
+#include "base/utf8.h"
+
 /* Of a panel 1080 wide: the least height of a fact where there is much room. */
 enum { WIDE_FACT_PX = 116, WIDE_LARGE_FACT_PX = 132 };
 
@@ -182,7 +184,7 @@ static size_t find_middle(const char *text)
     if (word < WORD_BYTES) {
         return at + word;
     }
-    while (((unsigned char)text[at] & 0xC0) == 0x80) {
+    while (utf8_is_continuation(text[at])) {
         at++;
     }
     return at;

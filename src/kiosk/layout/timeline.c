@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/str.h"
+#include "base/utf8.h"
 #include "core/i18n/msg/kiosk.h"
 #include "core/i18n/msg/neighbours.h"
 
@@ -26,7 +27,7 @@ static const char *cut(const struct column *column, int room_px, struct moment *
     size_t len = strlen(all);
     while (len > 1 && height_of(column, moment, 1) > room_px) {
         len -= len / 4 + 1;
-        while (len > 0 && ((unsigned char)all[len] & 0xC0) == 0x80) {
+        while (len > 0 && utf8_is_continuation(all[len])) {
             len--;
         }
         moment->line = arena_strndup(column->canvas->arena, all, len);

@@ -36,8 +36,8 @@ static bool makes_link(const char *at)
         return strncmp(at, "://", 3) == 0;
     }
     int numbers = 0;
-    for (const char *c = at; numbers < 3 && *c == '.' && strspn(c + 1, "0123456789") > 0;) {
-        c += 1 + strspn(c + 1, "0123456789");
+    for (const char *c = at; numbers < 3 && *c == '.' && ascii_count_digits(c + 1) > 0;) {
+        c += 1 + ascii_count_digits(c + 1);
         numbers++;
     }
     return numbers == 3 || (ascii_is_letter(at[1]) && ascii_is_letter(at[2]));
@@ -71,7 +71,7 @@ const char *chat_text_make(struct arena *arena, const char *text, size_t size_ma
         tail = "";
     }
     size_t len = size_max - strlen(tail) - strlen(ellipsis);
-    while (len > 0 && ((unsigned char)safe[len] & 0xC0) == 0x80) {
+    while (len > 0 && utf8_is_continuation(safe[len])) {
         len--;
     }
     return arena_printf(arena, "%.*s%s%s", (int)len, safe, ellipsis, tail);

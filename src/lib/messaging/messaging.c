@@ -3,6 +3,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 
 /* The robots' rates are their makers'. The other three publish none, so theirs only keep a backlog
@@ -69,7 +70,7 @@ const char *messaging_query_right(enum messaging_kind kind, enum messaging_way w
 bool messaging_caller_is_valid(const char *caller)
 {
     enum { DIGITS_MIN = 5, DIGITS_MAX = 20 };
-    size_t digits = strspn(caller, "0123456789");
+    size_t digits = ascii_count_digits(caller);
     return caller[digits] == '\0' && digits >= DIGITS_MIN && digits <= DIGITS_MAX;
 }
 

@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/ascii.h"
 #include "base/bundled.h"
 #include "base/hash.h"
 #include "base/str.h"
@@ -62,7 +63,7 @@ uint64_t voice_command_stamp(const char *command)
 bool voice_command_suits(const char *text)
 {
     for (const char *at = text; *at != '\0'; at++) {
-        if (strspn(at, "0123456789") >= 3) {
+        if (ascii_count_digits(at) >= 3) {
             return false;
         }
     }

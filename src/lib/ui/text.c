@@ -361,7 +361,7 @@ static uint32_t char_before(const struct breaker *b, size_t end)
     }
     do {
         at--;
-    } while (at > 0 && ((unsigned char)b->text[at] & 0xC0) == 0x80);
+    } while (at > 0 && utf8_is_continuation(b->text[at]));
     return utf8_next(b->text + at, b->len - at, &step);
 }
 

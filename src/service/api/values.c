@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/arena.h"
+#include "base/ascii.h"
 #include "base/utf8.h"
 #include "core/domain/calendar.h"
 
@@ -24,7 +25,7 @@ void api_time_write(instant at, char out[API_TIME_SIZE])
 static bool take_pair(const char **at, const char *before, int most, int *out)
 {
     const char *text = *at;
-    if (text[0] == '\0' || strchr(before, text[0]) == NULL || strspn(text + 1, "0123456789") != 2) {
+    if (text[0] == '\0' || strchr(before, text[0]) == NULL || ascii_count_digits(text + 1) != 2) {
         return false;
     }
     *out = (text[1] - '0') * 10 + (text[2] - '0');
@@ -37,7 +38,7 @@ static bool parse_offset(const char *at, int *seconds)
     int sign = at[0] == '-' ? -1 : 1, hours = 0, minutes = 0;
     if (at[0] == 'Z' || at[0] == 'z') {
         at++;
-    } else if ((at[0] == '+' || at[0] == '-') && strspn(at + 1, "0123456789") == 4) {
+    } else if ((at[0] == '+' || at[0] == '-') && ascii_count_digits(at + 1) == 4) {
         char with_colon[sizeof "+08:00"];
         (void)snprintf(with_colon, sizeof with_colon, "%.3s:%.2s", at, at + 3);
         return at[5] == '\0' && parse_offset(with_colon, seconds);
@@ -60,7 +61,7 @@ bool api_time_parse(const char *text, instant *out)
         !take_pair(&at, ":", 59, &second)) {
         return false;
     }
-    size_t fraction = at[0] == '.' ? strspn(at + 1, "0123456789") : 0;
+    size_t fraction = at[0] == '.' ? ascii_count_digits(at + 1) : 0;
     if (!parse_offset(fraction > 0 ? at + 1 + fraction : at, &offset)) {
         return false;
     }

@@ -5,6 +5,7 @@
 
 #include <jansson.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/domain/number.h"
@@ -90,7 +91,7 @@ static void open_guest(const struct desk *desk, const struct guest_row *row, str
 
 static bool is_digits(const char *text)
 {
-    return text[0] != '\0' && text[strspn(text, "0123456789")] == '\0';
+    return text[0] != '\0' && text[ascii_count_digits(text)] == '\0';
 }
 
 static bool has_added_child(const struct desk *desk, const struct guest_row *row, const char *text)

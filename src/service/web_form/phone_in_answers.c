@@ -3,6 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/building.h"
@@ -87,7 +88,7 @@ static const char *drop_spaces(struct arena *arena, const char *text)
 static const char *get_bare(const struct phone_in *call, const char *name, enum msg words)
 {
     const char *text = get_tidy(call, name), *first = text + strcspn(text, "0123456789");
-    const char *digits = arena_strndup(call->arena, first, strspn(first, "0123456789"));
+    const char *digits = arena_strndup(call->arena, first, ascii_count_digits(first));
     const char *word =
         drop_spaces(call->arena, arena_printf(call->arena, "%.*s%s", (int)(first - text), text,
                                               first + strlen(digits)));

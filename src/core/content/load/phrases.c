@@ -17,7 +17,7 @@ static const char *match_one(const char *text, const char *phrase, size_t len, i
         }
         text += i > 0 ? strspn(text, " ") : 0;
         if (phrase[i] == '#') {
-            size_t digits = strspn(text, "0123456789");
+            size_t digits = ascii_count_digits(text);
             if (digits == 0 || digits > DIGITS_MAX) {
                 return NULL;
             }

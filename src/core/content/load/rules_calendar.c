@@ -1,6 +1,7 @@
 /* What the tables cannot say of a year's calendar. */
 #include <string.h>
 
+#include "base/ascii.h"
 #include "core/content/load/check.h"
 #include "core/i18n/msg/content_checks.h"
 
@@ -60,7 +61,7 @@ void check_calendar(struct checker *checker, const struct node *node)
     if (yaml_get(node, "id") == NULL) {
         return;
     }
-    if (strlen(year) != 4 || strspn(year, "0123456789") != 4) {
+    if (strlen(year) != 4 || ascii_count_digits(year) != 4) {
         check_say(checker, yaml_get(node, "id")->at, MSG_FILE_NO_YEAR);
         return;
     }

@@ -1,6 +1,7 @@
 /* Single values: is it in the form, and what is its JSON. */
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/load/check.h"
@@ -31,7 +32,7 @@ bool clock_parse(const char *text, int32_t *second)
         return false;
     }
     memcpy(hours, text, 2);
-    if (strspn(hours, "0123456789") != 2 || strspn(text + 3, "0123456789") != 2 ||
+    if (ascii_count_digits(hours) != 2 || ascii_count_digits(text + 3) != 2 ||
         !str_to_int(hours, 0, 24, &hour) || !str_to_int(text + 3, 0, 59, &minute)) {
         return false;
     }

@@ -8,6 +8,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
+#include "base/utf8.h"
 #include "core/i18n/msg/common.h"
 #include "core/i18n/phrase.h"
 #include "core/i18n/text.h"
@@ -182,7 +183,7 @@ static const char *make_showable(struct arena *arena, const char *text)
 {
     size_t len = strlen(text);
     if (len > NOTE_MAX) {
-        for (len = NOTE_MAX; ((unsigned char)text[len] & 0xC0) == 0x80; len--) {
+        for (len = NOTE_MAX; utf8_is_continuation(text[len]); len--) {
         }
     }
     char *copy = arena_strndup(arena, text, len);

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/hash.h"
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
@@ -18,7 +19,6 @@
 #include "features/residents/import/sheet.h"
 #include "features/residents/people.h"
 
-#define DIGITS "0123456789"
 #define SEPARATORS "-/,._~)"
 enum { PART_SIZE = 24, NUMBER_DIGITS = 4, ROOMS_A_FLOOR = 100 };
 
@@ -60,7 +60,7 @@ static int32_t value_of(const char *text)
 static bool take_number(const char **at, char text[PART_SIZE])
 {
     const char *from = *at;
-    size_t digits = strspn(from, DIGITS);
+    size_t digits = ascii_count_digits(from);
     int value = address_take_number(at);
     bool has_letter = digits > 0 && **at >= 'a' && **at <= 'e' && !islower((unsigned char)(*at)[1]);
     *at += has_letter;
@@ -490,7 +490,7 @@ static struct building_run run_of(const struct door *door, int32_t building)
 
 static bool is_short(const char *room)
 {
-    return strspn(room, DIGITS) < 3;
+    return ascii_count_digits(room) < 3;
 }
 
 /* What the first number is, where another cell or a title has named the building already. BARE
@@ -675,7 +675,7 @@ static const char *room_of(const struct door *door, int64_t building)
 {
     struct arena *arena = door->row->import->arena;
     const char *floor = door->parts[FLOOR], *room = door->parts[ROOM];
-    size_t digits = strspn(room, DIGITS);
+    size_t digits = ascii_count_digits(room);
     if (floor[0] == '\0' || room[0] == '\0') {
         return arena_strdup(arena, room);
     }

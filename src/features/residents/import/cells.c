@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/i18n/msg/register.h"
@@ -95,7 +96,7 @@ size_t sheet_longest_number(const char *text)
 {
     size_t longest = 0;
     while (*(text += strcspn(text, DIGITS)) != '\0') {
-        size_t len = strspn(text, DIGITS);
+        size_t len = ascii_count_digits(text);
         longest = len > longest ? len : longest;
         text += len;
     }
@@ -135,7 +136,7 @@ const char *sheet_quote(const char *text, struct arena *arena)
     enum { IDENTITY_DIGITS = 15 };
     size_t len = 0, bytes = 0;
     for (int i = 0;
-         i < QUOTED_MOST && text[len] != '\0' && strspn(text + len, DIGITS) < IDENTITY_DIGITS;
+         i < QUOTED_MOST && text[len] != '\0' && ascii_count_digits(text + len) < IDENTITY_DIGITS;
          i++, len += bytes) {
         utf8_next(text + len, strlen(text + len), &bytes);
     }
@@ -204,7 +205,7 @@ static size_t phone_length(const char *text)
     size_t at = str_starts(text, "+86") ? 3 : str_starts(text, "0086") ? 4 : 0, digits = 0, end = 0;
     char first = text[at + strcspn(text + at, DIGITS)];
     size_t complete = first == '1' || first == '0' || at > 0 ? 11 : 7;
-    if (strstr(text, "e+") != NULL || str_equal(text + strspn(text, DIGITS), ".0") ||
+    if (strstr(text, "e+") != NULL || str_equal(text + ascii_count_digits(text), ".0") ||
         (text[0] != '\0' && text[1] == '.')) {
         return strlen(text);
     }
@@ -255,7 +256,7 @@ const char *row_phone(const struct sheet_row *row, int column)
         }
         return "";
     }
-    if (word[strspn(word, DIGITS)] != '\0') {
+    if (word[ascii_count_digits(word)] != '\0') {
         word = spreadsheet_digits(first_phone(row->import, word, &doubt), arena, &zeros);
     }
     bool is_number = cell_of(row, column).is_number;
@@ -306,7 +307,7 @@ const char *birth_read(const char *text, day_number today, struct arena *arena)
     }
     /* A year and a month: what becomes a date with a day behind it. */
     size_t len = strlen(word);
-    const char *first = len == 6 && strspn(word, DIGITS) == 6              ? "01"
+    const char *first = len == 6 && ascii_count_digits(word) == 6          ? "01"
                         : len > 0 && isdigit((unsigned char)word[len - 1]) ? "-1"
                                                                            : "1";
     const char *born = typed_date(arena_printf(arena, "%s%s", word, first), today, &day,
@@ -321,7 +322,7 @@ const char *row_birth(const struct sheet_row *row, int column)
 {
     struct import *import = row->import;
     const char *text = row_cell(row, column), *born = NULL;
-    size_t whole = strspn(text, DIGITS), zeros = 0;
+    size_t whole = ascii_count_digits(text), zeros = 0;
     bool is_number = cell_of(row, column).is_number;
     day_number day = 0;
     if (text[0] == '\0') {
@@ -356,7 +357,7 @@ int32_t row_count(const struct sheet_row *row, int column, int32_t most)
 {
     struct arena *arena = row->import->arena;
     const char *word = sheet_word(arena, row_cell(row, column));
-    size_t digits = strspn(word, DIGITS), zeros = 0;
+    size_t digits = ascii_count_digits(word), zeros = 0;
     int64_t n = 0;
     word = sheet_is_among(word + digits, MSG_CELL_MEASURES)
                ? arena_strndup(arena, word, digits)
@@ -385,7 +386,7 @@ void row_identity(const struct sheet_row *row, int column, const char **born, co
     struct cell_text text;
     const char *word = sheet_word_in(&text, row_cell(row, column));
     word += word[0] == '\'';
-    size_t len = strlen(word), digits = strspn(word, DIGITS);
+    size_t len = strlen(word), digits = ascii_count_digits(word);
     const char *date = NULL;
     *born = *sex = "";
     if (word[strspn(word, DIGITS "*x")] == '\0') {

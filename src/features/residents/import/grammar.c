@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/i18n/msg/figures.h"
@@ -49,7 +50,7 @@ static void reach_classes(const struct import *import, const char *at, bool *end
     char word[CLASS_MOST + 1] = "";
     for (size_t len = 1; len <= CLASS_MOST && at[len - 1] != '\0'; len++) {
         word[len - 1] = at[len - 1];
-        if (((unsigned char)at[len] & 0xC0) != 0x80 && people_class_called(import, word) != NULL) {
+        if (!utf8_is_continuation(at[len]) && people_class_called(import, word) != NULL) {
             ends[len] = true;
         }
     }
@@ -89,7 +90,7 @@ bool grammar_covers(struct import *import, const char *word, unsigned parts, con
         }
         ends[i + strspn(at, "()[],.;:/-~'")] = true;
         if ((parts & GRAMMAR_NUMBERS) != 0) {
-            ends[i + strspn(at, "0123456789")] = true;
+            ends[i + ascii_count_digits(at)] = true;
             ends[numerals_take(&rest) >= 0 ? (size_t)(rest - word) : i] = true;
         }
         for (size_t list = 0; list < n && !ends[len]; list++) {

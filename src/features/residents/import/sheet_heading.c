@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/ascii.h"
+#include "base/utf8.h"
 #include "core/content/catalogue/building.h"
 #include "core/i18n/msg/figures.h"
 #include "core/i18n/msg/register.h"
@@ -37,7 +39,7 @@ static bool read_role(const char *word, struct arena *arena, struct party *out)
 {
     const char *end = NULL;
     for (const char *at = word; *at != '\0'; at++) {
-        if (((unsigned char)*at & 0xC0) == 0x80) {
+        if (utf8_is_continuation(*at)) {
             continue; /* No word begins inside a character. */
         }
         for (enum party_role role = PARTY_RESIDENT; role < PARTY_ROLES; role++) {
@@ -73,7 +75,7 @@ static const char *without_number(const char *word, struct arena *arena)
 /* Online forms export their questions as headings: 1、您的姓名. */
 static const char *without_question_number(const char *word)
 {
-    const char *rest = word + strspn(word, "0123456789");
+    const char *rest = word + ascii_count_digits(word);
     return rest > word && (*rest == ',' || *rest == '.') && sheet_longest_number(rest) == 0
                ? rest + 1
                : word;

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/i18n/msg/register.h"
@@ -201,7 +202,7 @@ static const char *decode_sex(const struct sheet_row *row, const char *word)
     const char *heading = sheet_cell(row->sheet, row->header, (size_t)row->at[FIELD_SEX]).text;
     const char *list = strchr(sheet_word_in(&text, heading), '(');
     const char *at =
-        list != NULL && strspn(list + 1, "0123456789") == 1 ? strchr(list, word[0]) : NULL;
+        list != NULL && ascii_count_digits(list + 1) == 1 ? strchr(list, word[0]) : NULL;
     if (at == NULL) {
         return word;
     }

@@ -5,6 +5,7 @@
 
 #include <jansson.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/domain/phone.h"
@@ -35,7 +36,7 @@ struct form {
 
 static bool is_digits(const char *text)
 {
-    return text[strspn(text, "0123456789")] == '\0';
+    return text[ascii_count_digits(text)] == '\0';
 }
 
 /* An import may have stored what cannot be typed here. That must not hold up other changes. */

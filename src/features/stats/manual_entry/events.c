@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/i18n/msg/figures.h"
@@ -10,7 +11,6 @@
 #include "features/teams/content.h"
 #include "features/teams/recap.h"
 
-#define DIGITS "0123456789"
 enum { HOUR_MINUTES = 60, HOURS_AT_MOST = 12, SHORTEST_MINUTES = 10, NAME_LEAST = 3 };
 
 static struct cell cell_of(const struct sheet_row *row, int column)
@@ -144,7 +144,7 @@ static int64_t minutes_between(const char *word, struct arena *scratch)
 static bool is_time_of_day(const char *word)
 {
     const char *at = word + strspn(word, " t");
-    size_t digits = strspn(at, DIGITS);
+    size_t digits = ascii_count_digits(at);
     return word_take(&at, MSG_SHEET_DAY_PARTS) >= 0 ||
            (digits > 0 && digits <= 2 &&
             (at[digits] == ':' || (at += digits, word_take(&at, MSG_SHEET_O_CLOCK) >= 0)));
@@ -154,7 +154,7 @@ static bool is_time_of_day(const char *word)
 static enum msg read_day(struct event_row *out, const char *word, int year, struct arena *scratch)
 {
     day_number january = day_of_date((struct date){year > 0 ? year : SUPPLEMENT_FIRST_YEAR, 1, 1});
-    size_t month = strspn(word, DIGITS), len = strlen(word);
+    size_t month = ascii_count_digits(word), len = strlen(word);
     bool has_year = true;
     if (month == 5) {
         return workbook_day(&out->row->import->book, word, &out->day) ? MSG_COUNT
@@ -162,7 +162,7 @@ static enum msg read_day(struct event_row *out, const char *word, int year, stru
     }
     /* 3.15 under a year is month and day, and 3.1 may have been 3.10. */
     if (month > 0 && month <= 2 && word[month] == '.' &&
-        strspn(word + month + 1, DIGITS) == len - month - 1 && year > 0) {
+        ascii_count_digits(word + month + 1) == len - month - 1 && year > 0) {
         bool is_text =
             !cell_of(out->row, out->date_column).is_number && out->row->sheet->name[0] != '\0';
         if (len == month + 2 && word[len - 1] <= '3' && !is_text) {
@@ -172,7 +172,8 @@ static enum msg read_day(struct event_row *out, const char *word, int year, stru
         len = strlen(word);
     }
     for (size_t end = len < 64 ? len : 0; end > 0; end--) {
-        if ((end == len || (strspn(word + end - 1, DIGITS) < 2 && is_time_of_day(word + end))) &&
+        if ((end == len ||
+             (ascii_count_digits(word + end - 1) < 2 && is_time_of_day(word + end))) &&
             typed_date(typed_word(scratch, arena_strndup(scratch, word, end)), january, &out->day,
                        &has_year) == TYPED_READ) {
             out->minutes = minutes_between(word + end, scratch);
@@ -188,7 +189,7 @@ static void read_date(struct event_row *out, int year, struct arena *scratch)
     struct cell cell = cell_of(row, out->date_column);
     size_t zeros = 0;
     const char *word = cell.is_number ? cell_word(scratch, cell) : typed_word(scratch, cell.text);
-    if (strspn(word, DIGITS) == 8) {
+    if (ascii_count_digits(word) == 8) {
         word = spreadsheet_digits(word, scratch, &zeros);
     }
     enum msg wrong = read_day(out, word, year, scratch);
@@ -259,7 +260,7 @@ static void read_came(struct event_row *out, struct arena *scratch)
                 plain[n++] = ' ';
             }
         }
-        is_good = strchr(plain, ' ') == NULL || strspn(strchr(plain, ' ') + 1, DIGITS) == 0;
+        is_good = strchr(plain, ' ') == NULL || ascii_count_digits(strchr(plain, ' ') + 1) == 0;
         is_good = is_good && quantity_read(scratch, (struct cell){.text = plain}, &came);
     }
     const char *heading =

@@ -2,12 +2,11 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "core/i18n/msg/figures.h"
 #include "core/i18n/msg/register.h"
 #include "features/stats/indicators/content.h"
-
-#define DIGITS "0123456789"
 
 /* ---- what figures go by ---- */
 
@@ -26,7 +25,7 @@ static void add_name(struct import *import, struct buf *all, const char *text,
                      const struct figure *figure, bool is_own)
 {
     struct name name = {sheet_word(import->arena, text), figure, is_own};
-    if (name.word[strspn(name.word, DIGITS)] != '\0' && figure != NULL &&
+    if (name.word[ascii_count_digits(name.word)] != '\0' && figure != NULL &&
         figure->measure != MEASURE_COUNT) {
         buf_append(all, &name, sizeof name);
     }
@@ -124,7 +123,7 @@ static const char *without_number(const char *word)
 {
     const char *at = word + (*word == '(');
     const char *first = at;
-    at += strspn(at, DIGITS);
+    at += ascii_count_digits(at);
     while (word_take(&at, MSG_SHEET_NUMERALS) >= 0) {
     }
     if (at > first && *at != '\0' && strchr(".,)", *at) != NULL) {
@@ -275,7 +274,7 @@ static const struct figure *figure_in(struct import *import, const char *word)
 static bool has_numbered_grid(const char *word)
 {
     for (; *word != '\0'; word++) {
-        const char *at = word + strspn(word, DIGITS);
+        const char *at = word + ascii_count_digits(word);
         if ((at > word || word_take(&at, MSG_SHEET_NUMERALS) >= 0) &&
             word_take(&at, MSG_COLUMN_GRID) >= 0) {
             return true;

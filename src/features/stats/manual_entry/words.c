@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "core/i18n/msg/figures.h"
 #include "core/i18n/msg/register.h"
@@ -102,7 +103,7 @@ static bool take_months(const char **word, bool is_due, struct when *out)
         is_good = (*at < 'a' || *at > 'z') && set_months(out, n + 1, n + 1);
     } else {
         bool is_q = *at == 'q', is_nth = takes(&at, MSG_SHEET_NTH);
-        if (is_q && strspn(at, DIGITS) == strlen("22024")) { /* Q2 2024 without its blank */
+        if (is_q && ascii_count_digits(at) == strlen("22024")) { /* Q2 2024 without its blank */
             n = *at++ - '0';
         } else if (take_number(&at, &n) == 0 || n > MONTHS) {
             return false;
@@ -165,10 +166,10 @@ bool when_read(const struct workbook *book, const char *word, struct when *out)
 {
     day_number day = 0;
     int n = 0;
-    if (strspn(word, DIGITS) == 5) {
+    if (ascii_count_digits(word) == 5) {
         return workbook_day(book, word, &day) && is_month(date_of_day(day), out);
     }
-    if (strspn(word, DIGITS) == 8 && take_number(&word, &n) == 8) {
+    if (ascii_count_digits(word) == 8 && take_number(&word, &n) == 8) {
         return *word == '\0' && is_month((struct date){n / 10000, n / 100 % 100, n % 100}, out);
     }
     bool is_named = word[0] >= 'a' && word[0] <= 'z';
@@ -272,7 +273,7 @@ void unit_read_declared(const char *word, struct quantity *out)
 static bool has_two_numbers(const char *text)
 {
     for (const char *at = text; (at = strchr(at, ' ')) != NULL; at++) {
-        size_t digits = strspn(at + 1, DIGITS);
+        size_t digits = ascii_count_digits(at + 1);
         if (strchr(DIGITS, at[-1]) != NULL && digits > 0 && digits != 3) {
             return true;
         }
@@ -283,18 +284,19 @@ static bool has_two_numbers(const char *text)
 static bool take_decimal(const char **word, double *out)
 {
     const char *at = *word;
-    size_t digits = strspn(at, DIGITS), all = digits;
+    size_t digits = ascii_count_digits(at), all = digits;
     bool has_groups = digits <= 3 && at[0] != '0';
     double n = 0, place = 1;
     for (bool is_first = true;
-         is_first || (has_groups && *at == ',' && strspn(at + 1, DIGITS) == 3); is_first = false) {
+         is_first || (has_groups && *at == ',' && ascii_count_digits(at + 1) == 3);
+         is_first = false) {
         at += !is_first;
         all += is_first ? 0 : 3;
         for (; *at >= '0' && *at <= '9'; at++) {
             n = n * TEN + (*at - '0');
         }
     }
-    size_t places = *at == '.' ? strspn(at + 1, DIGITS) : 0;
+    size_t places = *at == '.' ? ascii_count_digits(at + 1) : 0;
     if (places > 0) {
         for (at++; *at >= '0' && *at <= '9'; at++) {
             place /= TEN;
@@ -302,7 +304,8 @@ static bool take_decimal(const char **word, double *out)
         }
     }
     /* 1.204E+03 has all its digits; 1.2E+03 may have been the same. */
-    if (str_starts(at, "e+0") && strspn(at + 3, DIGITS) == 1 && (size_t)(at[3] - '0') <= places) {
+    if (str_starts(at, "e+0") && ascii_count_digits(at + 3) == 1 &&
+        (size_t)(at[3] - '0') <= places) {
         for (int power = at[3] - '0'; power > 0; power--) {
             n *= TEN;
         }
@@ -325,7 +328,7 @@ bool quantity_read(struct arena *arena, struct cell cell, struct quantity *out)
     if (*word == '\0' || unit_read(word, out)) {
         return true;
     }
-    bool is_clock = *word == ':' && strspn(word + 1, DIGITS) == 2;
+    bool is_clock = *word == ':' && ascii_count_digits(word + 1) == 2;
     word += is_clock;
     if ((!is_clock && !takes(&word, MSG_SHEET_HOURS)) || !take_decimal(&word, &minutes) ||
         minutes >= HOUR_MINUTES) {
@@ -350,8 +353,8 @@ const char *grid_read(const struct import *import, const char *word, struct aren
             /* 银发 for 银发网格; but a number is no name. */
             if (str_equal(word, grid->id) ||
                 (str_starts(name, word) &&
-                 (name[len] == '\0' ||
-                  (strspn(word, DIGITS) < len && sheet_is_among(name + len, MSG_COLUMN_GRID))))) {
+                 (name[len] == '\0' || (ascii_count_digits(word) < len &&
+                                        sheet_is_among(name + len, MSG_COLUMN_GRID))))) {
                 return grid->id;
             }
         }
@@ -376,8 +379,9 @@ const char *grid_find(const struct import *import, const char *word, struct aren
         const char *before = at != NULL && at - word >= 3 ? at - 3 : "";
         /* 网格1 is not in 网格12, nor 一网格 in 十一网格. */
         if (str_equal(grid->station, import->request->station) && at != NULL &&
-            strspn(at + strlen(name), DIGITS) * strspn(name + strlen(name) - 1, DIGITS) == 0 &&
-            (at == word || strspn(at - 1, DIGITS) < 2) &&
+            ascii_count_digits(at + strlen(name)) * ascii_count_digits(name + strlen(name) - 1) ==
+                0 &&
+            (at == word || ascii_count_digits(at - 1) < 2) &&
             word_take(&before, MSG_SHEET_NUMERALS) != TEN) {
             found = grid->id;
             n++;

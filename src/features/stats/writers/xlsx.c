@@ -15,6 +15,7 @@
 #include "features/stats/writers/writers.h"
 
 #define LOG_MODULE "xlsx"
+#include "base/ascii.h"
 #include "base/log.h"
 
 enum { A4 = 9, TEXT_PT = 10, LINE_PT = 14, PAD_PT = 6, TAB_MOST = 31, FILE_MAX = 64 << 20 };
@@ -145,7 +146,7 @@ static void put_number(struct book *book, size_t column, const struct paper_cell
 {
     const char *point = strchr(cell->text, '.'), *marks = cell_marks(cell, book->arena);
     bool is_percent = cell->kind == PAPER_PERCENT;
-    int places = point != NULL ? (int)strspn(point + 1, "0123456789") : 0;
+    int places = point != NULL ? (int)ascii_count_digits(point + 1) : 0;
     const char *digits = arena_strndup(book->arena, cell->text, strcspn(cell->text, "%"));
     style.number = arena_printf(book->arena, "0%s%.*s%s", places > 0 ? "." : "", places, "000000",
                                 is_percent ? "%" : "");

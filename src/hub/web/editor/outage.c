@@ -3,6 +3,7 @@
  * `outage`, so that the form can show them again when staff correct the notice. */
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/hash.h"
 #include "base/str.h"
 #include "base/utf8.h"
@@ -15,7 +16,6 @@
 #include "hub/web/editor/sheet.h"
 #include "hub/web/shell/html.h"
 
-#define DIGITS "0123456789"
 #define DASH "\u2013"
 #define DAY SHEET_OUTAGE "_day"
 #define STARTS SHEET_OUTAGE "_starts"
@@ -38,7 +38,7 @@ struct outage {
 static const char *take_buildings(const char **text, struct arena *arena)
 {
     const char *at = *text, *numbers = "";
-    for (size_t len; (len = strspn(at, DIGITS)) > 0;) {
+    for (size_t len; (len = ascii_count_digits(at)) > 0;) {
         bool is_first = at == *text;
         numbers = arena_printf(arena, "%s%.*s", numbers, (int)len, at);
         at += len;
@@ -76,7 +76,7 @@ static const char *translate_place(const struct sheet *sheet, const char *place)
     for (const char *at = place; *at != '\0';) {
         const char *known = take_estate(&at, store_catalogue(sheet->store));
         known = known != NULL ? known : take_buildings(&at, sheet->arena);
-        size_t len = strspn(at, DIGITS);
+        size_t len = ascii_count_digits(at);
         size_t comma = sheet_measure_word(at, LANG_ZH, MSG_OUTAGE_TEXT_COMMAS);
         if (known == NULL && comma > 0) {
             english = arena_printf(sheet->arena, "%s, ", english);

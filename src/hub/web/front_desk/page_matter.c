@@ -3,6 +3,7 @@
 
 #include <jansson.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "core/i18n/msg/counter.h"
 #include "core/i18n/msg/listening.h"
@@ -63,7 +64,7 @@ void page_person(struct html *html, const struct session *session)
     const char *phone = row_text(person, "phone");
     const char *notify = text_word(html->lang, "notify_staff", row_text(person, "notify"));
     /* What is no number is left as it was typed. */
-    bool is_number = strspn(phone, "0123456789") == strlen(phone);
+    bool is_number = ascii_count_digits(phone) == strlen(phone);
     struct markup number = phone[0] == '\0'
                                ? html_format(html, "%s", html_say(html, MSG_STAFF_NO_PHONE))
                                : html_format(html, "<b class=\"digits\">%s</b>",

@@ -6,6 +6,7 @@
 
 #include <jansson.h>
 
+#include "base/ascii.h"
 #include "base/hash.h"
 #include "base/str.h"
 #include "base/url.h"
@@ -565,7 +566,7 @@ static void take_written(struct turn *turn, struct ledger_sent *sent)
     const char *wrong = NULL;
     if (has_other_answers(turn, page)) {
         wrong = text_get(turn->lang, MSG_COUNTER_DRAFT_CHANGED);
-    } else if (is_number && text[strspn(text, "0123456789")] != '\0') {
+    } else if (is_number && text[ascii_count_digits(text)] != '\0') {
         wrong = text_get(turn->lang, MSG_LEDGER_DIGITS);
     } else if (utf8_count(text) > (size_t)page->input.most) {
         wrong = text_fmt(turn->arena, turn->lang, MSG_COUNTER_STUDIO_MOST,

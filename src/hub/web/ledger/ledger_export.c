@@ -1,6 +1,7 @@
 /* The tables of a ledger's page as a spreadsheet. */
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/domain/calendar.h"
@@ -43,7 +44,7 @@ static void set_cell(struct arena *arena, struct paper_table *table, size_t colu
     const char *text = say_cell(arena, part);
     size_t len = strlen(text), em = 1 + (len + utf8_count(text)) / 4 + (len == utf8_count(text));
     bool is_number = !table->columns[column].is_text && len > 0 && len <= NUMBER_DIGITS &&
-                     strspn(text, "0123456789") == len;
+                     ascii_count_digits(text) == len;
     table->last->cells[column] =
         (struct paper_cell){.text = text,
                             .kind = part->kind == OUTLINE_COLUMN ? PAPER_LABEL

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/ascii.h"
 #include "base/str.h"
 #include "core/i18n/msg/additions.h"
 #include "core/i18n/msg/alarms.h"
@@ -50,7 +51,7 @@ static void put_phone(const struct request_view *view, const char *phone)
         html_notice(html, "warn", html_say(html, MSG_ADDITION_OTHER_PHONE));
     }
     html_write(html, "<div class=\"line\">");
-    if (phone[strspn(phone, "0123456789")] == '\0') {
+    if (phone[ascii_count_digits(phone)] == '\0') {
         html_button(html,
                     (struct web_button){.icon = "phone",
                                         .classes = "grow",

@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "base/ascii.h"
 #include "base/base32.h"
 #include "base/str.h"
 #include "core/domain/number.h"
@@ -213,7 +214,7 @@ static void view_number(const struct app *app, struct canvas *canvas)
     const char *typed = app->visit.lookup.number;
     /* Only the short code allows a change, so digits count as one until they cannot be. */
     bool may_be_short =
-        strlen(typed) <= NUMBER_SHORT_DIGITS && strspn(typed, "0123456789") == strlen(typed);
+        strlen(typed) <= NUMBER_SHORT_DIGITS && ascii_count_digits(typed) == strlen(typed);
     int left = (may_be_short ? NUMBER_SHORT_DIGITS : NUMBER_DIGITS) - (int)strlen(typed);
     bool is_good = number_is_good(app, number) || is_short(app);
     canvas->has_keys = true;
