@@ -112,14 +112,12 @@ enum content_kind { CONTENT_KIND_LIST(CONTENT_KIND_ENUM) CONTENT_KIND_COUNT };
     X(QUEUE, "queue")           /* 取号; ref: a queue, whose number one touch takes, or none */  \
     X(ERRANDS, "errands")       /* 办事指南: all pages with a card */
 
-/* Older terminals refuse a menu with a target that they do not know, and pass over members that
- * they do not know. So tiles stand in `items` up to the target `page`, in MENU_LATER up to `lend`,
- * and all others in MENU_LATEST, where a terminal leaves out just the tile that it does not know.
- */
+/* A menu's stored row has its tiles in four lists: in `items` up to the target `page`, in
+ * MENU_LATER up to `lend`, and all others in MENU_LATEST. Replaying an old publication must write
+ * the same row again, so this form stays. */
 #define MENU_LATER "later"
 #define MENU_LATEST "latest"
-/* Tiles that are hidden or have a last day: terminals that know neither would show them for ever.
- */
+/* Tiles that are hidden or have a last day. */
 #define MENU_TIMED "timed"
 
 /* A tile's own colour: the accents of the four audiences, in the order of VISITOR_LIST. */

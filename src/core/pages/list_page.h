@@ -20,9 +20,8 @@ struct list_range {
     struct list_page page;
 };
 
-/* The rows of the wanted page, or of the last page if the list has become shorter. A question
- * without a page gets `size` rows, as kiosks of earlier releases expect. The staff web page asks
- * for the text "all", and gets every row. */
+/* The rows of the wanted page, or of the last page if the list has become shorter. The staff web
+ * page asks for the text "all", and gets every row. */
 struct list_range list_page_select(const struct json_t *question, size_t rows, size_t size);
 /* Appends the page as members of the answer, and reads it from there. */
 void list_page_put(struct list_page page, struct buf *out);
