@@ -35,10 +35,10 @@ static inline void scope_wipe_secret(const struct scope_secret *secret)
     wipe_memory(secret->bytes, secret->size);
 }
 
-static inline void scope_wipe_arena(struct arena *arena)
+static inline void scope_wipe_arena(struct arena *local)
 {
-    arena_wipe(arena);
-    arena_fini(arena);
+    arena_wipe(local);
+    arena_fini(local);
 }
 
 /* `local` is the address of a pointer of any type. */

@@ -64,7 +64,7 @@ struct hub_setup {
 
 #define TEXT(setup, ...) text_fmt(&(setup)->arena, (setup)->lang, __VA_ARGS__)
 
-static void say(const struct hub_setup *setup, enum msg msg)
+static void print_message(const struct hub_setup *setup, enum msg msg)
 {
     puts(text_get(setup->lang, msg));
 }
@@ -306,7 +306,7 @@ static int add_manager(struct hub_setup *setup)
     struct account_change change = {.action = ACCOUNT_ADD, .wanted = manager};
     enum admin_refusal refusal = ADMIN_ALLOWED;
     if (setup->has_staff) {
-        say(setup, MSG_HUB_SETUP_HAS_STAFF);
+        print_message(setup, MSG_HUB_SETUP_HAS_STAFF);
         return EXIT_SUCCESS;
     }
     enum status status = account_make_badge(&setup->ctl.env, &member_cost_real, manager, code, pin);
@@ -336,7 +336,7 @@ static int make_recovery_code(struct hub_setup *setup)
     place_name_recovery(&place, path);
     bool has_code = access(path, F_OK) == 0;
     if (has_code) {
-        say(setup, MSG_HUB_SETUP_HAS_RECOVERY);
+        print_message(setup, MSG_HUB_SETUP_HAS_RECOVERY);
     } else {
         printf("%s\n    ", text_get(setup->lang, MSG_HUB_SETUP_RECOVERY));
         if (ctl_make_recovery_code(&place, &setup->ctl.env, path, NULL) != EXIT_SUCCESS) {
@@ -389,7 +389,7 @@ static int back_up(struct hub_setup *setup)
         gauges.backed_up_at != 0) {
         return EXIT_SUCCESS;
     }
-    say(setup, MSG_HUB_SETUP_BACKING_UP);
+    print_message(setup, MSG_HUB_SETUP_BACKING_UP);
     int exit_status = control(setup, "start", UNIT_BACKUP);
     if (setup->values[BACKUP_TO] != NULL) {
         (void)ctl_print_offsite(ctl);
@@ -407,19 +407,19 @@ static int print_next_steps(struct hub_setup *setup)
                                  text_get(setup->lang, MSG_DOCTOR_PAGE_DO)));
     }
     if (page.url[0] == '\0') {
-        say(setup, MSG_HUB_SETUP_NO_PAGE);
+        print_message(setup, MSG_HUB_SETUP_NO_PAGE);
     } else {
         printf("\n%s\n    %s\n%s\n    %s\n", text_get(setup->lang, MSG_HUB_SETUP_NEXT_CERTIFICATE),
                page.certificate, text_get(setup->lang, MSG_HUB_SETUP_NEXT_PAGE), page.url);
     }
-    say(setup, MSG_HUB_SETUP_NEXT_DOCTOR);
+    print_message(setup, MSG_HUB_SETUP_NEXT_DOCTOR);
     return EXIT_SUCCESS;
 }
 
 static int start_service(struct hub_setup *setup)
 {
     if (!setup->service.has_systemd) {
-        say(setup, MSG_HUB_SETUP_START_BY_HAND);
+        print_message(setup, MSG_HUB_SETUP_START_BY_HAND);
         return EXIT_SUCCESS;
     }
     int exit_status = start_hub(setup);

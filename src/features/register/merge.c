@@ -65,7 +65,7 @@ static const struct entry *ask(const struct pair *pair, const char *name, const 
     return str_equal(chosen, options[1].id) ? &pair->duplicate : &pair->kept;
 }
 
-static const char *say(struct ledger_call *call, const struct entry *entry, enum detail detail)
+static const char *word_detail(struct ledger_call *call, const struct entry *entry, enum detail detail)
 {
     return detail_words(entry->details, detail, call->catalogue, call->lang, call->arena);
 }
@@ -99,7 +99,7 @@ static struct person_details ask_details(const struct pair *pair)
         if (disagree(pair, detail)) {
             const struct entry *right =
                 ask(pair, detail_word(detail), detail_label(detail, call->lang),
-                    say(call, kept, detail), say(call, duplicate, detail));
+                    word_detail(call, kept, detail), word_detail(call, duplicate, detail));
             detail_set(&details, detail, detail_get(right->details, detail));
         }
     }
@@ -155,11 +155,11 @@ static void add_entry(struct ledger_call *call, const struct entry *entry)
                                            .go = LP(call, PEOPLE_TO_RESIDENT "/%s", person->id),
                                            .is_personal = true});
     ledger_value(call, LN(call, person->number));
-    ledger_value(call, say(call, entry, DETAIL_SEX));
+    ledger_value(call, word_detail(call, entry, DETAIL_SEX));
     ledger_value(call, entry->details->born);
     ledger_value(call, pick_address(call, entry));
     ledger_value(call, entry->details->phone);
-    ledger_value(call, say(call, entry, DETAIL_CLASSES));
+    ledger_value(call, word_detail(call, entry, DETAIL_CLASSES));
     ledger_value(call, say_file(call, person));
     ledger_value(call, seen_at != 0 ? text_date_year(call->arena, call->lang, seen_at) : NULL);
 }

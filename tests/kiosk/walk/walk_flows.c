@@ -488,7 +488,7 @@ static void look_at_network(struct walk *walk)
     walk_start(walk);
     walk_tap(walk, "#enroll.network");
     app->network.tried = app->network.listed[0].name = longest;
-    for (int i = JOIN_NONE; i <= JOIN_UNPROTECTED + WIFI_READY; i++) {
+    for (int i = JOIN_NONE; i <= (int)JOIN_UNPROTECTED + (int)WIFI_READY; i++) {
         app->network.result = i <= JOIN_UNPROTECTED ? (enum join_result)i : JOIN_NONE;
         app->network.is_scanned = true;
         app->network.news.wifi =

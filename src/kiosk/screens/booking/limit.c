@@ -140,7 +140,7 @@ static void view(const struct app *app, struct canvas *canvas)
                     : is_booked ? MSG_LIMIT_ALREADY_LINE
                                 : MSG_LIMIT_TOO_MANY_LINE;
     struct page_hero hero = {.title = title_of(canvas), .line = T(canvas, line), .icon = "info"};
-    struct button call;
+    struct button call = {0};
     chrome_bottom(canvas, &rest, &call, checks_in && no_slip_make_button(canvas, &call) ? 1 : 0);
     chrome_outcome(canvas, rest, &hero, "list.limit", body);
 }

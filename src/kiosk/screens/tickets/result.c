@@ -664,7 +664,7 @@ static void view(const struct app *app, struct canvas *canvas)
     } else if (outcome.is_good) {
         buttons_good(canvas, &rest);
     } else {
-        struct button others;
+        struct button others = {0};
         chrome_bottom(canvas, &rest, &others, refusal_button(canvas, &others) ? 1 : 0);
     }
     const char *what = result_name_subject(canvas);
