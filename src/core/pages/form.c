@@ -121,10 +121,16 @@ static int most_of(const struct ledger_field *field)
         (field->most <= LEDGER_TEXT_MOST || field->kind == LEDGER_FIELD_SECRET)) {
         return field->most;
     }
-    return field->kind == LEDGER_FIELD_NUMBER  ? NUMBER_MOST
-           : field->kind == LEDGER_FIELD_PHONE ? PHONE_MOST
-           : field->kind == LEDGER_FIELD_CODE  ? CODE_MOST
-                                               : LEDGER_TEXT_MOST;
+    switch (field->kind) {
+    case LEDGER_FIELD_NUMBER:
+        return NUMBER_MOST;
+    case LEDGER_FIELD_PHONE:
+        return PHONE_MOST;
+    case LEDGER_FIELD_CODE:
+        return CODE_MOST;
+    default:
+        return LEDGER_TEXT_MOST;
+    }
 }
 
 static const char *find_answer(struct ledger_call *call, const struct ledger_field *field)

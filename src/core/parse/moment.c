@@ -118,10 +118,11 @@ const char *moment_read_day(const char *text, struct moment_window window, enum 
     int near = find_word(MSG_MOMENT_NEAR_DAYS, word, strlen(word), false);
     day_number day = window.today + near - TODAYS_POSITION;
     bool has_year = false;
-    enum typed_result result =
-        near >= 0 ? TYPED_READ
-                  : typed_date(named != NULL ? named : expand_numbers(word, lang, arena),
-                               window.earliest, &day, &has_year);
+    enum typed_result result = TYPED_READ;
+    if (near < 0) {
+        result = typed_date(named != NULL ? named : expand_numbers(word, lang, arena),
+                            window.earliest, &day, &has_year);
+    }
     if (result == TYPED_READ && date_of_day(day).year >= YEAR_FIRST &&
         date_of_day(day).year <= YEAR_LAST) {
         *out = day;

@@ -36,12 +36,15 @@ static char *normalise(struct arena *arena, const char *text)
         if (dash > 0) {
             n -= n > 0 && strchr(" -", out[n - 1]) != NULL;
             out[n++] = '-';
+            text += dash;
         } else if (gap == 0) {
-            out[n++] = *text;
-        } else if (n > 0 && strchr(" -", out[n - 1]) == NULL) {
-            out[n++] = ' ';
+            out[n++] = *text++;
+        } else {
+            if (n > 0 && strchr(" -", out[n - 1]) == NULL) {
+                out[n++] = ' ';
+            }
+            text += gap;
         }
-        text += dash > 0 ? dash : gap > 0 ? gap : 1;
     }
     out[n] = '\0';
     return out;
@@ -89,15 +92,24 @@ static enum msg add_span(struct arena *arena, const char *text, struct opening_d
     return MSG_COUNT;
 }
 
+/* Returns the typed hours as normalised spans, also if a word says "none" or "all day". */
+static const char *spell_spans(struct arena *arena, const char *word)
+{
+    if (word[match_word(word, MSG_HOURS_TYPED_NONE)] == '\0') {
+        return "";
+    }
+    if (word[match_word(word, MSG_HOURS_TYPED_ALL_DAY)] == '\0') {
+        return "0:00-24:00";
+    }
+    return normalise(arena, word);
+}
+
 enum msg spans_find_problem(const char *text, struct opening_day *out)
 {
     struct arena arena = {0};
     const char *word = typed_word(&arena, text);
     enum msg problem = MSG_COUNT;
-    const char *at = word[match_word(word, MSG_HOURS_TYPED_NONE)] == '\0' ? ""
-                     : word[match_word(word, MSG_HOURS_TYPED_ALL_DAY)] == '\0'
-                         ? "0:00-24:00"
-                         : normalise(&arena, word);
+    const char *at = spell_spans(&arena, word);
     *out = (struct opening_day){0};
     for (size_t len = 0; problem == MSG_COUNT && *at != '\0'; at += len + (at[len] == ' ')) {
         len = strcspn(at, " ");

@@ -91,11 +91,11 @@ static int list(struct job *job)
     for (size_t i = 0; i < n; i++) {
         struct tally tally = {.store = job->ctl.store, .update = &updates[i]};
         fleet_each(job->ctl.store, count_kiosk, &tally);
-        puts(updates[i].is_for_all
-                 ? SAY(job, MSG_UPDATE_FOR_ALL, updates[i].version, updates[i].platform)
-             : tally.chosen == 0
-                 ? SAY(job, MSG_UPDATE_FOR_NOBODY, updates[i].version, updates[i].platform)
-                 : SAY(job, MSG_UPDATE_FOR_FIRST, updates[i].version, updates[i].platform));
+        enum msg audience = tally.chosen == 0 ? MSG_UPDATE_FOR_NOBODY : MSG_UPDATE_FOR_FIRST;
+        if (updates[i].is_for_all) {
+            audience = MSG_UPDATE_FOR_ALL;
+        }
+        puts(SAY(job, audience, updates[i].version, updates[i].platform));
     }
     if (n == 0) {
         puts(text_get(job->lang, MSG_UPDATE_NONE));
@@ -283,11 +283,16 @@ int ctl_update(int argc, char **argv)
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
     const char *name = arguments[0] != NULL ? arguments[0] : "list";
-    int (*action)(struct job *) = str_equal(name, "list")       ? list
-                                  : str_equal(name, "add")      ? add
-                                  : str_equal(name, "release")  ? release
-                                  : str_equal(name, "withdraw") ? withdraw
-                                                                : NULL;
+    int (*action)(struct job *) = NULL;
+    if (str_equal(name, "list")) {
+        action = list;
+    } else if (str_equal(name, "add")) {
+        action = add;
+    } else if (str_equal(name, "release")) {
+        action = release;
+    } else if (str_equal(name, "withdraw")) {
+        action = withdraw;
+    }
     job.argument = arguments[1];
     const char *mistake = check_arguments(&job, action);
     if (mistake != NULL) {

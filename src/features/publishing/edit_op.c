@@ -165,11 +165,16 @@ static enum reason judge_whole(struct application *a, const struct member *membe
     }
     json_t *edits =
         release_complete(a->store->mechanisms, copy, after, day_of_instant(edit_op_now(a)));
-    enum reason reason = !fits                                ? REASON_EDITED_MEANWHILE
-                         : !has_rank(a->store, member, edits) ? REASON_NO_RIGHT
-                         : has_errors(a, after, edits, &arena)
-                             ? REASON_UNSOUND
-                             : guard_judge(a->store, edits, copy, after);
+    enum reason reason;
+    if (!fits) {
+        reason = REASON_EDITED_MEANWHILE;
+    } else if (!has_rank(a->store, member, edits)) {
+        reason = REASON_NO_RIGHT;
+    } else if (has_errors(a, after, edits, &arena)) {
+        reason = REASON_UNSOUND;
+    } else {
+        reason = guard_judge(a->store, edits, copy, after);
+    }
     if (reason == REASON_NONE && row_int(a->body.json, "starts_at") <= edit_op_now(a)) {
         /* For shared edits, edit_op_read_content has read all stations. */
         reason = edits_touch_shared(copy, wanted)

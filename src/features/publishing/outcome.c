@@ -72,10 +72,13 @@ static enum leftover_reason try_edit(struct trial *trial, const struct edit *edi
     }
     json_decref(was);
     json_decref(now);
-    return is_private                                       ? LEFTOVER_PRIVATE
-           : merge.has_clash && merge.rule != MERGE_PREVAIL ? LEFTOVER_CLASH
-           : merge.has_stale_english                        ? LEFTOVER_ENGLISH
-                                                            : LEFTOVER_NONE;
+    if (is_private) {
+        return LEFTOVER_PRIVATE;
+    }
+    if (merge.has_clash && merge.rule != MERGE_PREVAIL) {
+        return LEFTOVER_CLASH;
+    }
+    return merge.has_stale_english ? LEFTOVER_ENGLISH : LEFTOVER_NONE;
 }
 
 static void try_edits(struct trial *trial)

@@ -59,10 +59,13 @@ static const char *take_suffix(const char **text)
         return NULL;
     }
     *text = at;
-    return kind == ADDRESS_BUILDING ? TERMS_BUILDING
-           : kind == ADDRESS_UNIT   ? "%"
-           : kind == ADDRESS_GROUP  ? "@"
-                                    : "";
+    if (kind == ADDRESS_BUILDING) {
+        return TERMS_BUILDING;
+    }
+    if (kind == ADDRESS_UNIT) {
+        return "%";
+    }
+    return kind == ADDRESS_GROUP ? "@" : "";
 }
 
 /* ---- parts of an address ---- */
@@ -326,9 +329,12 @@ static struct sought_term make_term(const char *text, struct arena *arena)
     if (len > PHONE_DIGITS && str_starts(digits, "86") && phone_is_mobile(digits + 2)) {
         digits += 2;
     }
-    const char *compared = len < PHONE_DIGITS            ? digits + len - PHONE_END
-                           : phone_dial(digits, dialled) ? dialled
-                                                         : digits;
+    const char *compared = digits;
+    if (len < PHONE_DIGITS) {
+        compared = digits + len - PHONE_END;
+    } else if (phone_dial(digits, dialled)) {
+        compared = dialled;
+    }
     return (struct sought_term){.text = text, .phone = arena_printf(arena, "%s;", compared)};
 }
 

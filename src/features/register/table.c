@@ -169,10 +169,12 @@ static void add_care(struct ledger_call *call, const struct listing_row *row, co
         date_of_day(day_of_instant(at)).year == date_of_day(day_of_instant(call->now)).year;
     ledger_value(call, file.steward[0] != '\0' ? ledger_member_name(call, file.steward)
                                                : LT(call, MSG_REGISTER_NO_STEWARD));
-    ledger_value(call, at == 0 ? NULL
-                       : is_this_year && !call->is_export
-                           ? text_date(call->arena, call->lang, at)
-                           : text_date_year(call->arena, call->lang, at));
+    const char *day = NULL;
+    if (at != 0) {
+        day = is_this_year && !call->is_export ? text_date(call->arena, call->lang, at)
+                                               : text_date_year(call->arena, call->lang, at);
+    }
+    ledger_value(call, day);
 }
 
 static void add_values(const struct table *table, const struct listing_row *row,

@@ -12,6 +12,7 @@
 #include "features/residents/details.h"
 #include "features/residents/lookup.h"
 #include "features/residents/quick_copy.h"
+#include "lib/db/columns.h"
 
 /* A block is the number of its rows, and then for each row its number, birth, door and flags, and
  * its name, phone number and classes with their NULs. Numbers are big-endian. */
@@ -71,6 +72,17 @@ static unsigned flags_of(const char *state, bool has_file)
            (has_file ? LISTING_HAS_FILE : 0U);
 }
 
+#define OCCUPANT_COLUMNS(FIRST, NEXT)                                                              \
+    FIRST(OCCUPANT_OP, "r.op")                                                                     \
+    NEXT(OCCUPANT_BOX, "c.box")                                                                    \
+    NEXT(OCCUPANT_NUMBER, "r.number")                                                              \
+    NEXT(OCCUPANT_HOUSEHOLD, "r.household")                                                        \
+    NEXT(OCCUPANT_STATE, "r.state")                                                                \
+    NEXT(OCCUPANT_HAS_FILE,                                                                        \
+         "EXISTS (SELECT 1 FROM care_file f WHERE f.person = r.id AND f.closed_at = 0)")
+#define SELECT_OCCUPANTS "SELECT " COLUMNS_SQL(OCCUPANT_COLUMNS)
+enum { COLUMNS_NUMBERED(OCCUPANT_COLUMNS) };
+
 /* Returns how many bytes their block needs. */
 static size_t gather(const struct quick_reader *reader, struct block_place place,
                      struct arena *arena, struct buf *out)
@@ -78,18 +90,18 @@ static size_t gather(const struct quick_reader *reader, struct block_place place
     size_t size = COUNT_SIZE;
     struct query *query =
         db_query(reader->store->db,
-                 "SELECT r.op, c.box, r.number, r.household, r.state,"
-                 " EXISTS (SELECT 1 FROM care_file f WHERE f.person = r.id AND f.closed_at = 0)"
-                 " FROM resident r LEFT JOIN resident_copy c ON c.op = r.op"
-                 " WHERE r.station = ?1 AND r.estate = ?2 AND r.building = ?3",
+                 SELECT_OCCUPANTS " FROM resident r LEFT JOIN resident_copy c ON c.op = r.op"
+                                  " WHERE r.station = ?1 AND r.estate = ?2 AND r.building = ?3",
                  "ssi", place.station, place.estate, (int64_t)place.building);
     while (query_next(query)) {
-        struct occupant one = {details_none, hash_text(HASH_BEGIN, query_text(query, 3)),
-                               (int32_t)query_int(query, 2),
-                               flags_of(query_text(query, 4), query_int(query, 5) != 0)};
+        struct occupant one = {
+            details_none, hash_text(HASH_BEGIN, query_text(query, OCCUPANT_HOUSEHOLD)),
+            (int32_t)query_int(query, OCCUPANT_NUMBER),
+            flags_of(query_text(query, OCCUPANT_STATE), query_int(query, OCCUPANT_HAS_FILE) != 0)};
         size_t len = 0;
-        const unsigned char *box = query_blob(query, 1, &len);
-        if (quick_reader_open_box(reader, query_int(query, 0), box, len, arena, &one.details) ||
+        const unsigned char *box = query_blob(query, OCCUPANT_BOX, &len);
+        if (quick_reader_open_box(reader, query_int(query, OCCUPANT_OP), box, len, arena,
+                                  &one.details) ||
             (one.flags & LISTING_HAS_ENDED) == 0) {
             buf_append(out, &one, sizeof one);
             size += NUMBERS_SIZE + TEXTS + strlen(one.details.name) + strlen(one.details.phone) +
@@ -247,8 +259,10 @@ static void open_blocks(struct ledger_call *call, struct buf *out)
 static int by_place(const void *one, const void *other)
 {
     const struct block *a = one, *b = other;
-    int order = a->rank != b->rank ? (a->rank < b->rank ? -1 : 1)
-                                   : strcmp(a->building.estate, b->building.estate);
+    if (a->rank != b->rank) {
+        return a->rank < b->rank ? -1 : 1;
+    }
+    int order = strcmp(a->building.estate, b->building.estate);
     return order != 0 ? order : a->building.number - b->building.number;
 }
 

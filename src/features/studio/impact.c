@@ -154,10 +154,12 @@ static enum alarm_level find_level(const struct survey *survey, const struct cat
         catalogue_find_escalation(catalogue, survey->studio->station);
     enum alarm_level highest = LEVEL_NONE;
     for (size_t i = 0; form != NULL && i < form->urgencies_len; i++) {
-        enum alarm_level level = form->urgencies[i].is_danger ? LEVEL_DANGER
-                                 : escalation_is_urgent(settings, &form->urgencies[i])
-                                     ? LEVEL_URGENT
-                                     : LEVEL_NONE;
+        enum alarm_level level = LEVEL_NONE;
+        if (form->urgencies[i].is_danger) {
+            level = LEVEL_DANGER;
+        } else if (escalation_is_urgent(settings, &form->urgencies[i])) {
+            level = LEVEL_URGENT;
+        }
         highest = (only < 0 || (size_t)only == i) && level > highest ? level : highest;
     }
     return highest;
@@ -341,9 +343,11 @@ static const struct request_kind *find_form(const struct catalogue *catalogue,
 {
     const struct service *service =
         tile->target == MENU_SERVICE ? catalogue_find_service(catalogue, tile->ref) : NULL;
-    return service != NULL                ? services_find_form(catalogue, service, station)
-           : tile->target == MENU_REQUEST ? catalogue_find_offered(catalogue, tile->ref, station)
-                                          : NULL;
+    if (service != NULL) {
+        return services_find_form(catalogue, service, station);
+    }
+    return tile->target == MENU_REQUEST ? catalogue_find_offered(catalogue, tile->ref, station)
+                                        : NULL;
 }
 
 static const struct menu_item *find_tile(const struct catalogue *catalogue, const char *menu,
@@ -442,9 +446,10 @@ const struct impact *impact_read(const struct studio *studio, struct store *stor
         kinds |= UINT64_C(1) << thing_kind(&edit.thing);
     }
     /* A kiosk's screens hold on to its catalogue, which therefore must not be read anew here. */
-    const struct catalogue *before = kinds == 0            ? NULL
-                                     : studio->is_at_kiosk ? store_catalogue_locked(store)
-                                                           : store_catalogue(store);
+    const struct catalogue *before = NULL;
+    if (kinds != 0) {
+        before = studio->is_at_kiosk ? store_catalogue_locked(store) : store_catalogue(store);
+    }
     struct survey survey = {studio, store, before, &studio->catalogue, .arena = arena};
     if (survey.before == NULL) {
         return impact;

@@ -322,7 +322,10 @@ enum tile_room objects_find_tile_room(const struct studio *studio, const json_t 
         menu != NULL ? offer_for(studio->features, after, thing->kind, thing->id) : NULL;
     bool is_wanted = offer != NULL && !tiles_has_offer(menu, offer);
     json_decref(offer);
-    return !is_wanted ? TILE_UNWANTED : tiles_are_full(studio, menu) ? TILE_CROWDED_OUT : TILE_FITS;
+    if (!is_wanted) {
+        return TILE_UNWANTED;
+    }
+    return tiles_are_full(studio, menu) ? TILE_CROWDED_OUT : TILE_FITS;
 }
 
 void objects_append_tile(const struct studio *studio, json_t *after, const struct thing *thing,

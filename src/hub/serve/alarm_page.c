@@ -221,9 +221,12 @@ static void put_names(struct link_page *page, const struct member *members, size
         if (group_of(page, &members[i]) != group) {
             continue;
         }
-        const char *line = group == GROUP_ON_DUTY     ? TEXT(page, MSG_ALARM_LINK_ON_DUTY)
-                           : group == GROUP_NEIGHBOUR ? station_name(page, members[i].station)
-                                                      : "";
+        const char *line = "";
+        if (group == GROUP_ON_DUTY) {
+            line = TEXT(page, MSG_ALARM_LINK_ON_DUTY);
+        } else if (group == GROUP_NEIGHBOUR) {
+            line = station_name(page, members[i].station);
+        }
         struct markup label = html_format(html, "<span>%s%s</span>", members[i].name,
                                           html_some(html, "<small>%s</small>", line));
         html_choose(
@@ -319,13 +322,19 @@ static void write_taken(struct link_page *page)
         put_facts(page);
         return;
     }
+    const char *note;
+    if (is_own) {
+        note = TEXT(page, MSG_ALARM_LINK_YOURS);
+    } else if (was_second) {
+        note = FMT(page, MSG_ALARM_LINK_SECOND, name);
+    } else {
+        note = FMT(page, MSG_ALARM_LINK_TAKEN_AT,
+                   text_moment(html->arena, html->lang, alarm->taken_at, html->now));
+    }
     begin(page, "taken",
           FMT(page, alarm_find_arrival(html->store, alarm) != 0 ? MSG_ALARM_THERE : MSG_ALARM_GOING,
               name),
-          is_own       ? TEXT(page, MSG_ALARM_LINK_YOURS)
-          : was_second ? FMT(page, MSG_ALARM_LINK_SECOND, name)
-                       : FMT(page, MSG_ALARM_LINK_TAKEN_AT,
-                             text_moment(html->arena, html->lang, alarm->taken_at, html->now)));
+          note);
     if (alarm->is_by_link) {
         html_outcome(
             &page->html, "warn",

@@ -547,15 +547,16 @@ void counter_refuse(struct turn *turn, int status, enum msg msg)
     bool is_warden = turn->found == SESSION_IN && turn->member.role == MEMBER_WARDEN;
     bool is_viewer = turn->found == SESSION_IN && turn->member.role == MEMBER_VIEWER;
     frame_begin(turn, &html, NULL, "refusal");
+    enum msg home = MSG_COUNTER_TO_DESK;
+    if (is_warden) {
+        home = MSG_WARDEN_HOME;
+    } else if (is_viewer) {
+        home = MSG_WEB_NAV_FIGURES;
+    }
     html_write(&html,
                "<div class=\"card\"><div class=\"body stack\"><h1 class=\"why\">%s</h1>"
                "<p>%s</p></div></div></main>\n",
-               html_say(&html, msg),
-               make_button(&html,
-                           is_warden   ? MSG_WARDEN_HOME
-                           : is_viewer ? MSG_WEB_NAV_FIGURES
-                                       : MSG_COUNTER_TO_DESK,
-                           NULL, NULL, COUNTER_ROOT));
+               html_say(&html, msg), make_button(&html, home, NULL, NULL, COUNTER_ROOT));
     counter_answer_page(turn->answer, status, html_end(&html));
 }
 

@@ -336,11 +336,14 @@ static const char *place_in_menu(const char *path, struct arena *arena)
     enum content_kind kind =
         thing_kind(&(struct thing){.kind = arena_strndup(arena, word, strcspn(word, "/"))});
     const struct editable_kind *editable = editable_find(kind);
-    return kind == CONTENT_DUTY ? CALENDAR "/duties"
-           : editable == NULL || editable->shelf == SHELF_OFFERS || kind == CONTENT_NOTICE ||
-                   kind == CONTENT_LOOK
-               ? path
-               : SETTINGS;
+    if (kind == CONTENT_DUTY) {
+        return CALENDAR "/duties";
+    }
+    if (editable == NULL || editable->shelf == SHELF_OFFERS || kind == CONTENT_NOTICE ||
+        kind == CONTENT_LOOK) {
+        return path;
+    }
+    return SETTINGS;
 }
 
 static void mark_current(struct navigation *navigation, const struct turn *turn)

@@ -272,9 +272,12 @@ static void begin_installers(struct base_versions *bases)
     bases->installers[EDITION_FILES] = bases->installers[EDITION_WIZARD];
     bases->installers[EDITION_FILES].examples = &ways[EDITION_FILES];
     for (struct example *one = ways[EDITION_FILES].all; one != NULL; one = one->next) {
-        bool is_there = copy_object(bases->content, find_kind(one), one->id) != NULL;
-        const struct example *twin = is_there ? NULL : find_twin(bases, EDITION_WIZARD, one);
-        one->own = is_there ? one->id : twin != NULL ? twin->own : NULL;
+        if (copy_object(bases->content, find_kind(one), one->id) != NULL) {
+            one->own = one->id;
+        } else {
+            const struct example *twin = find_twin(bases, EDITION_WIZARD, one);
+            one->own = twin != NULL ? twin->own : NULL;
+        }
     }
 }
 

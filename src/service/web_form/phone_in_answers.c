@@ -389,6 +389,18 @@ static void read_answer(struct phone_in *call, const struct field *field,
     }
 }
 
+static enum msg ask_for_answer(const struct field *field)
+{
+    switch (field->kind) {
+    case FIELD_TEXT:
+        return MSG_FORM_REQUIRED_TEXT;
+    case FIELD_NUMBER:
+        return MSG_INTAKE_MISSING;
+    default:
+        return MSG_FORM_REQUIRED;
+    }
+}
+
 void phone_in_read_request(struct phone_in *call, struct draft *draft)
 {
     const struct request_kind *kind = call->kind;
@@ -410,10 +422,7 @@ void phone_in_read_request(struct phone_in *call, struct draft *draft)
         read_answer(call, field, &draft->answers[i]);
         if (!is_whole && field->kind != FIELD_PLACE && phone_in_requires(call, field) &&
             !draft_is_answered(draft, kind, i)) {
-            phone_in_refuse(call, phone_in_name(call, field, ""),
-                            field->kind == FIELD_TEXT     ? MSG_FORM_REQUIRED_TEXT
-                            : field->kind == FIELD_NUMBER ? MSG_INTAKE_MISSING
-                                                          : MSG_FORM_REQUIRED);
+            phone_in_refuse(call, phone_in_name(call, field, ""), ask_for_answer(field));
         }
     }
 }
@@ -604,9 +613,13 @@ static void read_phone(struct phone_in *call, enum phone_need need, struct draft
         return;
     }
     contact->choice = PHONE_CHOICE_GIVEN;
-    contact->way = str_equal(notify, "family") ? NOTIFY_FAMILY
-                   : str_equal(notify, "text") ? NOTIFY_TEXT
-                                               : NOTIFY_OWN;
+    if (str_equal(notify, "family")) {
+        contact->way = NOTIFY_FAMILY;
+    } else if (str_equal(notify, "text")) {
+        contact->way = NOTIFY_TEXT;
+    } else {
+        contact->way = NOTIFY_OWN;
+    }
     if (!phone_dial(typed, contact->phone)) {
         phone_in_refuse(call, PHONE_IN_PHONE,
                         typed[0] != '\0' ? MSG_INTAKE_BAD_PHONE : MSG_INTAKE_NEEDS_PHONE);

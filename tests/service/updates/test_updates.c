@@ -89,9 +89,10 @@ static struct node *parse(const char *yaml)
 
 static json_t *write_tree(const struct node *node)
 {
-    json_t *value = node->kind == NODE_SCALAR ? json_string(node->text)
-                    : node->kind == NODE_MAP  ? json_object()
-                                              : json_array();
+    if (node->kind == NODE_SCALAR) {
+        return json_string(node->text);
+    }
+    json_t *value = node->kind == NODE_MAP ? json_object() : json_array();
     for (const struct node *child = node->first; child != NULL; child = child->next) {
         if (node->kind == NODE_MAP) {
             json_object_set_new(value, child->key, write_tree(child));

@@ -55,17 +55,17 @@ static const char *vary(struct walk *walk)
         (void)find_session_place(walk, slip);
     }
     int minute = walk->changes & LATER ? 30 : 0;
-    return walk->changes & STOPPED
-               ? ""
-               : FORMAT(
-                     ",[\"series\",\"class\",{\"id\":\"class\",\"station\":\"demo\",\"name\":\"Class\","
-                     "\"repeat\":{\"every\":\"day\"},\"starts\":\"11:%02d\",\"ends\":\"12:%02d\","
-                     "\"where\":\"%s\",\"capacity\":%d,\"confidential\":%s,\"opens_days\":3,"
-                     "\"party_max\":1,\"waiting_max\":2,\"answer_hours\":1,\"no_show_minutes\":15,"
-                     "\"contact\":{\"phone\":\"optional\",\"name\":\"surname\"}}]",
-                     minute, minute + (walk->changes & LONGER ? 20 : 0), find_place(walk),
-                     walk->changes & LARGER ? 2 : 1,
-                     walk->changes & CONFIDENTIAL ? "true" : "false");
+    if (walk->changes & STOPPED) {
+        return "";
+    }
+    return FORMAT(
+        ",[\"series\",\"class\",{\"id\":\"class\",\"station\":\"demo\",\"name\":\"Class\","
+        "\"repeat\":{\"every\":\"day\"},\"starts\":\"11:%02d\",\"ends\":\"12:%02d\","
+        "\"where\":\"%s\",\"capacity\":%d,\"confidential\":%s,\"opens_days\":3,"
+        "\"party_max\":1,\"waiting_max\":2,\"answer_hours\":1,\"no_show_minutes\":15,"
+        "\"contact\":{\"phone\":\"optional\",\"name\":\"surname\"}}]",
+        minute, minute + (walk->changes & LONGER ? 20 : 0), find_place(walk),
+        walk->changes & LARGER ? 2 : 1, walk->changes & CONFIDENTIAL ? "true" : "false");
 }
 
 static enum booking_status status_of(const struct walk *walk, const struct ticket_view *view)

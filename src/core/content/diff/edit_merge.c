@@ -38,9 +38,11 @@ json_t *edit_merge_value(struct merge *merge, const struct edit *edit, const jso
         of.base = digest_matches(edit->was, current) ? current : edit->was;
         return merge_whole(merge, of);
     }
-    return edit_is_order(edit)                             ? merge_ids(merge, of)
-           : edit->thing.key[0] == '\0' || is_rhythm(edit) ? merge_whole(merge, of)
-                                                           : merge_values(merge, of);
+    if (edit_is_order(edit)) {
+        return merge_ids(merge, of);
+    }
+    return edit->thing.key[0] == '\0' || is_rhythm(edit) ? merge_whole(merge, of)
+                                                         : merge_values(merge, of);
 }
 
 bool edit_is_merged(const json_t *copy, const struct edit *edit)

@@ -8,6 +8,7 @@
 #include "core/store/database/feed.h"
 #include "core/store/database/schema.h"
 #include "core/store/internal.h"
+#include "lib/db/columns.h"
 
 #define FEED_RENEWAL_DUE "feed_renewal"
 #define META_RELEASE "feed_release" /* that has last started on this database */
@@ -68,24 +69,33 @@ static const struct replica_row *find_writer(const struct store *store, const ch
     return NULL;
 }
 
+#define FEED_COLUMNS(FIRST, NEXT)                                                                  \
+    FIRST(FEED_COLUMN_SEQ, "seq")                                                                  \
+    NEXT(FEED_COLUMN_TABLE, "tbl")                                                                 \
+    NEXT(FEED_COLUMN_KEY, "key")                                                                   \
+    NEXT(FEED_COLUMN_SCOPE, "scope")                                                               \
+    NEXT(FEED_COLUMN_BODY, "body")
+enum { COLUMNS_NUMBERED(FEED_COLUMNS) };
+
 /* Renews the following row, and moves the position to it. Returns false after the last row. */
 static bool renew_row(struct store *store, struct position *at)
 {
-    struct query *query =
-        db_query(store->db,
-                 "SELECT seq, tbl, key, scope, body FROM feed"
-                 " WHERE (tbl, key) > (?1, ?2) AND deleted = 0 ORDER BY tbl, key LIMIT 1",
-                 "ss", at->table, at->key);
+    struct query *query = db_query(
+        store->db,
+        "SELECT " COLUMNS_SQL(
+            FEED_COLUMNS) " FROM feed"
+                          " WHERE (tbl, key) > (?1, ?2) AND deleted = 0 ORDER BY tbl, key LIMIT 1",
+        "ss", at->table, at->key);
     if (!query_next(query)) {
         return false;
     }
     struct arena arena = {0};
-    int64_t seq = query_int(query, 0);
-    const char *table = arena_strdup(&arena, query_text(query, 1));
+    int64_t seq = query_int(query, FEED_COLUMN_SEQ);
+    const char *table = arena_strdup(&arena, query_text(query, FEED_COLUMN_TABLE));
     const struct replica_row *writer = find_writer(store, table);
-    const char *key = arena_strdup(&arena, query_text(query, 2));
-    const char *scope = arena_strdup(&arena, query_text(query, 3));
-    const char *body = arena_strdup(&arena, query_text(query, 4));
+    const char *key = arena_strdup(&arena, query_text(query, FEED_COLUMN_KEY));
+    const char *scope = arena_strdup(&arena, query_text(query, FEED_COLUMN_SCOPE));
+    const char *body = arena_strdup(&arena, query_text(query, FEED_COLUMN_BODY));
     query_end(query);
     if (writer != NULL) {
         writer->put(store, key);

@@ -224,11 +224,16 @@ struct typed_text typed_read(struct store *store, const struct hub_keys *keys, c
     if (op != 0) {
         return open_text(store, keys, op, member, arena);
     }
-    enum typed_state state = stored[0] == '\0'                      ? TYPED_NONE
-                             : str_equal(stored, TYPED_MARK)        ? TYPED_SEALED
-                             : str_equal(stored, TYPED_ERASED_MARK) ? TYPED_ERASED
-                                                                    : TYPED_READ;
-    return (struct typed_text){state, state == TYPED_READ ? arena_strdup(arena, stored) : ""};
+    if (stored[0] == '\0') {
+        return (struct typed_text){TYPED_NONE, ""};
+    }
+    if (str_equal(stored, TYPED_MARK)) {
+        return (struct typed_text){TYPED_SEALED, ""};
+    }
+    if (str_equal(stored, TYPED_ERASED_MARK)) {
+        return (struct typed_text){TYPED_ERASED, ""};
+    }
+    return (struct typed_text){TYPED_READ, arena_strdup(arena, stored)};
 }
 
 struct typed_text typed_read_op(struct store *store, const struct hub_keys *keys, int64_t op,
@@ -265,7 +270,12 @@ bool typed_is_event_note(struct store *store, const char *event_kind, const char
 
 const char *typed_say(enum lang lang, struct typed_text text)
 {
-    return text.state == TYPED_SEALED   ? text_get(lang, MSG_TYPED_SEALED)
-           : text.state == TYPED_ERASED ? text_get(lang, MSG_TYPED_ERASED)
-                                        : text_said(lang, text.text);
+    switch (text.state) {
+    case TYPED_SEALED:
+        return text_get(lang, MSG_TYPED_SEALED);
+    case TYPED_ERASED:
+        return text_get(lang, MSG_TYPED_ERASED);
+    default:
+        return text_said(lang, text.text);
+    }
 }

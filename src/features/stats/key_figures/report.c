@@ -88,10 +88,14 @@ static struct key_sums add_up(const struct group *group)
 
 static void put_key(struct making *making, const struct group *group, enum key_figure key)
 {
-    enum msg unit = key == KEY_EVENTS                          ? MSG_TREND_UNIT_EVENTS
-                    : key == KEY_HAND_OUTS                     ? MSG_TREND_UNIT_PORTIONS
-                    : key <= KEY_SATISFIED || key == KEY_LOANS ? MSG_TREND_UNIT_ITEMS
-                                                               : MSG_TREND_UNIT_TIMES;
+    enum msg unit = MSG_TREND_UNIT_TIMES;
+    if (key == KEY_EVENTS) {
+        unit = MSG_TREND_UNIT_EVENTS;
+    } else if (key == KEY_HAND_OUTS) {
+        unit = MSG_TREND_UNIT_PORTIONS;
+    } else if (key <= KEY_SATISFIED || key == KEY_LOANS) {
+        unit = MSG_TREND_UNIT_ITEMS;
+    }
     struct figure figure = {.share_of = key >= KEY_SUMS ? "sum" : ""};
     struct key_sums total = add_up(group);
     struct paper_cell *cells = add_line(making, group, MT(making, key_name(key)),

@@ -14,7 +14,13 @@ static bool is_event(const struct shape *shape)
 /* NULL: the shape has no such box. */
 static const char *find_key(const struct shape *shape)
 {
-    return is_event(shape) ? "fire" : str_equal(shape->word, "urgency") ? KEY_DANGER_TO_LIFE : NULL;
+    if (is_event(shape)) {
+        return "fire";
+    }
+    if (str_equal(shape->word, "urgency")) {
+        return KEY_DANGER_TO_LIFE;
+    }
+    return NULL;
 }
 
 static bool is_in_force(const struct sheet *sheet, const struct shape *shape, const json_t *object)

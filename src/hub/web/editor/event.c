@@ -115,6 +115,18 @@ static struct attributes describe(struct sheet *sheet, struct html *html, const 
         sheet_take_focus(sheet, key));
 }
 
+static const char *say_deadline(const struct html *html, int64_t days, const char *number)
+{
+    switch (days) {
+    case 0:
+        return html_say(html, MSG_EVENT_FORM_SAME_DAY);
+    case 1:
+        return html_say(html, MSG_EVENT_FORM_DAY_BEFORE);
+    default:
+        return html_say(html, MSG_EVENT_FORM_DAYS_BEFORE, number);
+    }
+}
+
 static void put_days(struct sheet *sheet, struct html *html, const char *chosen)
 {
     const struct web_field field = {html_say(html, MSG_EVENT_FORM_DEADLINE),
@@ -126,11 +138,7 @@ static void put_days(struct sheet *sheet, struct html *html, const char *chosen)
     for (int64_t days = 0; days <= DAYS_OFFERED || days <= own; days++) {
         const char *number = text_number(sheet->arena, days);
         if (days <= DAYS_OFFERED || days == own) {
-            html_option(html, number,
-                        days == 0   ? html_say(html, MSG_EVENT_FORM_SAME_DAY)
-                        : days == 1 ? html_say(html, MSG_EVENT_FORM_DAY_BEFORE)
-                                    : html_say(html, MSG_EVENT_FORM_DAYS_BEFORE, number),
-                        str_equal(number, chosen));
+            html_option(html, number, say_deadline(html, days, number), str_equal(number, chosen));
         }
     }
     html_select_end(html, &field);
@@ -193,7 +201,13 @@ static int32_t count_turns(const struct sheet *sheet)
         return 0;
     }
     int32_t length = ends - starts + (get(sheet, "overnight")[0] != '\0' ? DAY_MINUTES : 0);
-    return length <= 0 ? 0 : length < minutes ? 1 : length / minutes;
+    if (length <= 0) {
+        return 0;
+    }
+    if (length < minutes) {
+        return 1;
+    }
+    return length / minutes;
 }
 
 /* A newly typed number of people decides the capacity. */

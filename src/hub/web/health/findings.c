@@ -240,9 +240,12 @@ void findings_put_card(const struct turn *turn, struct html *html, const struct 
     }
     struct piles piles = sort_findings(html, health, is_live);
     bool are_open = is_live && piles.n[PILE_WARNINGS] <= WARNINGS_OPEN_MAX;
-    enum msg verdict = piles.n[PILE_PROBLEMS] > 0 ? MSG_HEALTH_PASS_ON
-                       : piles.has_problem_above  ? MSG_WARNING_SEE_ABOVE
-                                                  : MSG_HEALTH_NO_PROBLEM;
+    enum msg verdict = MSG_HEALTH_NO_PROBLEM;
+    if (piles.n[PILE_PROBLEMS] > 0) {
+        verdict = MSG_HEALTH_PASS_ON;
+    } else if (piles.has_problem_above) {
+        verdict = MSG_WARNING_SEE_ABOVE;
+    }
     bool has_verdict = verdict != MSG_HEALTH_NO_PROBLEM || piles.n[PILE_WARNINGS] == 0;
     struct markup beside = html_some(html, "<span class=\"small end\">%s</span>",
                                      has_verdict ? html_say(html, verdict) : NULL);

@@ -45,11 +45,13 @@ static void set_cell(struct arena *arena, struct paper_table *table, size_t colu
     size_t len = strlen(text), em = 1 + (len + utf8_count(text)) / 4 + (len == utf8_count(text));
     bool is_number = !table->columns[column].is_text && len > 0 && len <= NUMBER_DIGITS &&
                      ascii_count_digits(text) == len;
-    table->last->cells[column] =
-        (struct paper_cell){.text = text,
-                            .kind = part->kind == OUTLINE_COLUMN ? PAPER_LABEL
-                                    : is_number                  ? PAPER_NUMBER
-                                                                 : PAPER_TEXT};
+    struct paper_cell cell = {.text = text, .kind = PAPER_TEXT};
+    if (part->kind == OUTLINE_COLUMN) {
+        cell.kind = PAPER_LABEL;
+    } else if (is_number) {
+        cell.kind = PAPER_NUMBER;
+    }
+    table->last->cells[column] = cell;
     if ((double)em > table->columns[column].em) {
         table->columns[column].em = (double)(em < EM_MOST ? em : EM_MOST);
     }

@@ -264,6 +264,17 @@ static void put_device(const struct request_view *view, const struct sensor_devi
     }
 }
 
+static enum msg explain_no_contact(const struct request_view *view, bool has_person)
+{
+    if (!has_person) {
+        return MSG_COUNTER_NO_PERSON;
+    }
+    if (request_view_allows(view, OP_TAKE)) {
+        return MSG_COUNTER_TAKE_FIRST;
+    }
+    return MSG_COUNTER_NOT_YOURS;
+}
+
 void request_put_contact(const struct request_view *view)
 {
     if (view->summary.has_spoken_crisis ||
@@ -291,9 +302,7 @@ void request_put_contact(const struct request_view *view)
     } else if (sensor_device_find_by_task(html->store, view->summary.ticket, &device)) {
         put_device(view, &device);
     } else {
-        enum msg why = !has_person                          ? MSG_COUNTER_NO_PERSON
-                       : request_view_allows(view, OP_TAKE) ? MSG_COUNTER_TAKE_FIRST
-                                                            : MSG_COUNTER_NOT_YOURS;
+        enum msg why = explain_no_contact(view, has_person);
         html_write(html, "<p class=\"muted\">%s</p>", html_say(html, why));
     }
     html_write(html, "</div>");

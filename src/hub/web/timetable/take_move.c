@@ -140,10 +140,13 @@ static const char *find_error(const struct move *move)
     if (starts_at == move->session.plan.starts_at) {
         return NULL;
     }
-    return starts_at <= move->now ? text_get(lang, MSG_SESSIONS_PAST)
-           : form->day > day_of_instant(move->now) + AHEAD_DAYS
-               ? text_get(lang, MSG_SESSIONS_BAD_DAY)
-               : NULL;
+    if (starts_at <= move->now) {
+        return text_get(lang, MSG_SESSIONS_PAST);
+    }
+    if (form->day > day_of_instant(move->now) + AHEAD_DAYS) {
+        return text_get(lang, MSG_SESSIONS_BAD_DAY);
+    }
+    return NULL;
 }
 
 /* Another activity that needs the room then. The session's own present hours are left out. */
@@ -190,19 +193,20 @@ static const char *find_clash(const struct move *move)
     const struct station *station = catalogue_find_station(move->catalogue, move->station);
     const struct notice *closure =
         station != NULL ? station_find_closure(station, plan->starts_at, plan->ends_at) : NULL;
-    const char *more[] = {
-        is_twice ? text_get(lang, MSG_SESSIONS_TWICE) : NULL,
-        closure != NULL
-            ? text_fmt(arena, lang, MSG_CLOSURE_MOVE_INTO, text_in(closure->title, lang))
-        : unkept_is_shut(move->catalogue, move->station, plan->starts_at, plan->ends_at)
-            ? text_get(lang, MSG_SESSIONS_SHUT)
-            : NULL};
-    for (size_t i = 0; i < sizeof more / sizeof more[0]; i++) {
-        if (more[i] != NULL) {
-            clash = clash != NULL ? arena_printf(arena, "%s %s", clash, more[i]) : more[i];
-        }
+    const char *more[] = { const char *shut = NULL;
+    if (closure != NULL) {
+        shut = text_fmt(arena, lang, MSG_CLOSURE_MOVE_INTO, text_in(closure->title, lang));
+    } else if (unkept_is_shut(move->catalogue, move->station, plan->starts_at, plan->ends_at)) {
+        shut = text_get(lang, MSG_SESSIONS_SHUT);
     }
-    return clash;
+    is_twice ? text_get(lang, MSG_SESSIONS_TWICE) : NULL, shut
+};
+for (size_t i = 0; i < sizeof more / sizeof more[0]; i++) {
+    if (more[i] != NULL) {
+        clash = clash != NULL ? arena_printf(arena, "%s %s", clash, more[i]) : more[i];
+    }
+}
+return clash;
 }
 
 /* The button carries the warning that it was given for. */
@@ -269,9 +273,12 @@ static json_t *make_change(const struct move *move, const char *id)
     if (is_on_time && !has_place && !has_reason && during.n == 0) {
         return NULL;
     }
-    enum msg usual = !is_on_time          ? MSG_STUDIO_MOVE_WHY
-                     : plan->is_elsewhere ? MSG_SESSIONS_WHY_PLACE
-                                          : MSG_CLOSURE_WHY_HELD;
+    enum msg usual = MSG_CLOSURE_WHY_HELD;
+    if (!is_on_time) {
+        usual = MSG_STUDIO_MOVE_WHY;
+    } else if (plan->is_elsewhere) {
+        usual = MSG_SESSIONS_WHY_PLACE;
+    }
     bool is_overnight = day_of_instant(plan->ends_at) > move->form.day;
     return json_pack(
         "{s:s, s:s, s:s, s:o, s:s, s:s, s:o*, s:o, s:o*, s:s*, s:o*}", "id", id, "station",

@@ -94,7 +94,10 @@ static size_t list_worked(const struct request_reader *reader, struct query *row
 static int compare_rows(const void *a, const void *b)
 {
     const struct own_row *x = a, *y = b;
-    return x->at != y->at ? (x->at < y->at ? 1 : -1) : strcmp(x->ticket, y->ticket);
+    if (x->at != y->at) {
+        return x->at < y->at ? 1 : -1;
+    }
+    return strcmp(x->ticket, y->ticket);
 }
 
 static bool may_open(const struct request_reader *reader, const char *ticket)

@@ -714,8 +714,8 @@ static void test_a_months_export_recounts_to_its_report(struct stage *s)
     look(&s->head, FORMAT("/ledger/reports/%s/form/month", month));
     for (size_t i = 0; i < sizeof recounts / sizeof recounts[0]; i++) {
         const char *row = strstr(s->head.html, FORMAT(">%s", recounts[i][0]));
-        const char *cell =
-            row != NULL ? strstr(row, FORMAT(">%s%s<", recounts[i][2], i >= 2 ? "%" : "")) : NULL;
+        const char *unit = i >= 2 ? "%" : "";
+        const char *cell = row != NULL ? strstr(row, FORMAT(">%s%s<", recounts[i][2], unit)) : NULL;
         CHECK_STR(recounts[i][2], recounts[i][1]);
         CHECK(cell != NULL && cell < strstr(row, "</tr>"));
     }
