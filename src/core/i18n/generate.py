@@ -126,7 +126,7 @@ def write_headers(out: str, subjects: dict[str, list[Catalogue]]) -> None:
     os.makedirs(os.path.join(out, 'msg'), exist_ok=True)
     write_header(out, 'msg.h', [
         f'enum {{ LANG_SUBJECT_SIZE = {SUBJECT_SIZE}, LANG_SUBJECTS_MAX = {SUBJECTS_MAX} }};',
-        'enum msg { MSG_COUNT = LANG_SUBJECT_SIZE * LANG_SUBJECTS_MAX };'])
+        'enum msg { MSG_FIRST, MSG_COUNT = LANG_SUBJECT_SIZE * LANG_SUBJECTS_MAX };'])
     for index, (subject, catalogues) in enumerate(subjects.items()):
         write_header(out, f'msg/{subject}.h', [
             f'#define {symbol(key)} {number}'
