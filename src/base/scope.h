@@ -23,7 +23,8 @@
 #define SCOPED_SECRET_BUF [[gnu::cleanup(buf_wipe)]] struct buf
 #define SCOPED_FREE [[gnu::cleanup(scope_free)]]
 #define SCOPED_WIPE(local)                                                                         \
-    [[gnu::cleanup(scope_wipe_secret)]] struct scope_secret local##_wiper = {&(local), sizeof(local)}
+    [[gnu::cleanup(scope_wipe_secret)]] struct scope_secret local##_wiper = {&(local),             \
+                                                                             sizeof(local)}
 
 struct scope_secret {
     void *bytes;

@@ -130,7 +130,7 @@ static void test_long_answer_is_reviewed_whole(void)
 }
 
 #define CHOICES                                                                                    \
-    "\"kind\":\"choices\",\"options\":[{\"id\":\"a\",\"name\":{\"zh\":\"一\"}},"                  \
+    "\"kind\":\"choices\",\"options\":[{\"id\":\"a\",\"name\":{\"zh\":\"一\"}},"                   \
     "{\"id\":\"b\",\"name\":{\"zh\":\"二\"}},{\"id\":\"c\",\"name\":{\"zh\":\"三\"}}],"
 
 static void test_least_choices(struct world *world)

@@ -4,8 +4,8 @@
 #include "service/search/transcript.h"
 #include "support/check.h"
 
-#define LONG_GREETING                                                                                                                   \
-    "嗯那个就是我今天早上过来的时候啊本来是想要问一问你们这里的，后来呢我又不知道该怎么说，" \
+#define LONG_GREETING                                                                              \
+    "嗯那个就是我今天早上过来的时候啊本来是想要问一问你们这里的，后来呢我又不知道该怎么说，"       \
     "所以现在才来，你们看看能不能行啊，就是那个什么，"
 
 static void test_cleaning(struct arena *arena)

@@ -28,7 +28,7 @@ struct care_concerns {
     struct care_listed {
         const struct care_file *file;
         unsigned concerns;
-    } * all;
+    } *all;
     size_t n;
 };
 /* The station's open files that have a concern, by estate, building and number. */

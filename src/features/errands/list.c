@@ -393,7 +393,7 @@ static const char *read_name(struct sheet_reading *reading)
     const char *first = errand_cell_join(get_cell(reading, reading->cells, ERRAND_NAME), arena);
     return sub[0] == '\0' || strstr(first, sub) == first ? first
            : strstr(sub, first) != NULL                  ? sub
-           : is_short                                    ? arena_printf(arena, "%s%s", first, sub)
+           : is_short ? arena_printf(arena, "%s%s", first, sub)
                       : WRITE(reading, MSG_ERRAND_LIST_LABELLED, first, sub);
 }
 

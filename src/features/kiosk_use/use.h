@@ -17,8 +17,8 @@
     X(PRINTS, "prints")                                                                            \
     X(MISSED, "missed") /* searches without an answer */                                           \
     X(TILE, "tile")     /* The item is the tile's id, such as "menu.book". */                      \
-    X(ERRAND, "errand") /* … the page's id */                                                    \
-    X(BEGUN, "begun")   /* … USE_REQUEST or USE_BOOKING, followed by the programme's id */       \
+    X(ERRAND, "errand") /* … the page's id */                                                      \
+    X(BEGUN, "begun")   /* … USE_REQUEST or USE_BOOKING, followed by the programme's id */         \
     X(SENT, "sent")
 #define X(name, word) USE_##name,
 enum use_what { USE_WHAT_LIST(X) USE_WHAT_COUNT, USE_TOTALS = USE_TILE };

@@ -73,9 +73,9 @@ enum { COLUMNS_NUMBERED(CHANNEL_COLUMNS) };
 #define IS_OF_CHANNEL ROWS_HEALTH_OF("c.id")
 #define SELECT_CHANNELS                                                                            \
     SELECT_CHANNEL_COLUMNS                                                                         \
-        " FROM channel c"                                                                          \
-        " LEFT JOIN channel_health t ON t.channel = c.id AND t.has_broken_calls = 0"               \
-        " LEFT JOIN channel_health v ON v.has_broken_calls = 1 AND v.channel " IS_OF_CHANNEL
+    " FROM channel c"                                                                              \
+    " LEFT JOIN channel_health t ON t.channel = c.id AND t.has_broken_calls = 0"                   \
+    " LEFT JOIN channel_health v ON v.has_broken_calls = 1 AND v.channel " IS_OF_CHANNEL
 
 static struct channel_health read_health(struct query *query, int at)
 {

@@ -20,9 +20,7 @@ static const struct form_field {
     unsigned flags;
 } forms[MESSAGING_KIND_COUNT][FIELDS_MAX + 1] = {
 #define FIELD(name, message, flags)                                                                \
-    {                                                                                              \
-        name, MSG_CHANNEL_FIELD_##message, MSG_CHANNEL_HELP_##message, flags                       \
-    }
+    {name, MSG_CHANNEL_FIELD_##message, MSG_CHANNEL_HELP_##message, flags}
     [MESSAGING_WECOM] = {FIELD("url", URL, SECRET)},
     [MESSAGING_DINGTALK] = {FIELD("url", URL, SECRET), FIELD("secret", SIGNING, SECRET | OPTIONAL),
                             FIELD("keyword", KEYWORD, OPTIONAL)},

@@ -36,7 +36,7 @@ struct terms {
         const char *text;
         const char *phone;         /* NULL: it is too short for a phone number */
         const struct spelt *spelt; /* NULL: it is no pinyin */
-    } * all;
+    } *all;
     size_t n;
     const char *first_word; /* as typed */
     const char *needle;     /* Every record that matches contains this. It may be empty. */

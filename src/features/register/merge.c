@@ -65,7 +65,8 @@ static const struct entry *ask(const struct pair *pair, const char *name, const 
     return str_equal(chosen, options[1].id) ? &pair->duplicate : &pair->kept;
 }
 
-static const char *word_detail(struct ledger_call *call, const struct entry *entry, enum detail detail)
+static const char *word_detail(struct ledger_call *call, const struct entry *entry,
+                               enum detail detail)
 {
     return detail_words(entry->details, detail, call->catalogue, call->lang, call->arena);
 }

@@ -27,10 +27,7 @@ instant request_words_find_end(struct store *store, int64_t record, instant writ
     return closed_at == 0 ? 0 : from + request_notes_erase_days(store, ticket) * (instant)DAY_S;
 }
 
-#define NOTE(name)                                                                                 \
-    {                                                                                              \
-        .kind = OP_##name, .members = "note", .kept_until = request_words_find_end                 \
-    }
+#define NOTE(name) {.kind = OP_##name, .members = "note", .kept_until = request_words_find_end}
 #define WORD(name, text) text " "
 
 const struct typed_row request_words_rows[] = {

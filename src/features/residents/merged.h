@@ -21,7 +21,7 @@ struct former_entries {
     struct former_entry {
         const char *duplicate; /* the id that the merge removed */
         struct person_details details;
-    } * all;
+    } *all;
     size_t n;
 };
 /* Two for each merge. Details that cannot be opened are empty. The caller checks the right. */

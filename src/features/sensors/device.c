@@ -33,8 +33,8 @@ enum { COLUMNS_NUMBERED(DEVICE_COLUMNS) };
 
 #define SELECT_DEVICES                                                                             \
     SELECT_DEVICE_COLUMNS                                                                          \
-        " FROM sensor_device d"                                                                    \
-        " LEFT JOIN sensor_seen s ON s.device = id LEFT JOIN sensor_home h ON h.device = id"
+    " FROM sensor_device d"                                                                        \
+    " LEFT JOIN sensor_seen s ON s.device = id LEFT JOIN sensor_home h ON h.device = id"
 #define COPY(to, text) (void)str_copy((to), sizeof(to), (text))
 
 /* A change of door gives the resident another household, so no envelope has to be opened. */

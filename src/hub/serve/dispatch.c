@@ -43,7 +43,7 @@ struct passage {
 };
 
 #define PASSAGE_OF(pointer, member)                                                                \
-    ((struct passage *)(void *)((char *)(pointer)-offsetof(struct passage, member)))
+    ((struct passage *)(void *)((char *)(pointer) - offsetof(struct passage, member)))
 
 static void begin_step(struct passage *passage)
 {

@@ -171,7 +171,7 @@ void db_run_values(struct db *db, const char *sql, const struct db_value *values
     }
 }
 
-struct query *(db_query)(struct db *db, const char *sql, const char *types, ...)
+struct query *(db_query)(struct db * db, const char *sql, const char *types, ...)
 {
     va_list args;
     va_start(args, types);
@@ -180,7 +180,7 @@ struct query *(db_query)(struct db *db, const char *sql, const char *types, ...)
     return query;
 }
 
-struct query *(db_scan)(struct db *db, const char *sql, const char *types, ...)
+struct query *(db_scan)(struct db * db, const char *sql, const char *types, ...)
 {
     va_list args;
     va_start(args, types);

@@ -18,6 +18,6 @@
 #define DB_CHECK_20(...) DB_TEN(__VA_ARGS__), DB_CHECK_10(DB_REST(__VA_ARGS__))
 #define DB_CHECK_30(...) DB_TEN(__VA_ARGS__), DB_CHECK_20(DB_REST(__VA_ARGS__))
 #define DB_CHECK_40(...) DB_TEN(__VA_ARGS__), DB_CHECK_30(DB_REST(__VA_ARGS__))
-#define DB_CHECK(...) (void)_Generic((DB_CHECK_40(__VA_ARGS__, DB_PADDING), 0), int : 0)
+#define DB_CHECK(...) (void)_Generic((DB_CHECK_40(__VA_ARGS__, DB_PADDING), 0), int: 0)
 
 #endif

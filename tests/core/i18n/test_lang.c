@@ -197,7 +197,8 @@ static void test_phrases(void)
         CHECK(phrase_is(phrase_table[i].words[LANG_ZH], msg)); /* No two share their words. */
         if (!phrase_is(text_get(LANG_ZH, msg), msg) ||
             phrase_find(LANG_EN, text_get(LANG_EN, msg)) == MSG_COUNT) {
-            check_fail("add the new wording of %s to assets/lang/phrases.tsv", lang_get_row(msg)->key);
+            check_fail("add the new wording of %s to assets/lang/phrases.tsv",
+                       lang_get_row(msg)->key);
         }
     }
     for (enum op_kind kind = 0; kind < OP_KIND_COUNT; kind++) {

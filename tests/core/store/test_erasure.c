@@ -16,7 +16,7 @@
 
 enum { MARK = 16 };
 enum { MIDNIGHT = TEST_NOW - 9 * HOUR_S, SESSION_END = MIDNIGHT + DAY_S + 11 * HOUR_S };
-#define AT_STEP(i) (TEST_NOW + (i)*MINUTE_S)
+#define AT_STEP(i) (TEST_NOW + (i) * MINUTE_S)
 #define DAYS(n) ((n) * (instant)DAY_S)
 
 static const struct erasure {

@@ -670,7 +670,7 @@ int main(int argc, char **argv)
         }
         stop(&play.scene);
     }
-    static void (*const tests[])(struct play * play) = {
+    static void (*const tests[])(struct play *play) = {
         test_the_ladder_pauses_only_when_all_are_taken,
         test_a_check_counts_offline_and_when_it_arrives_late,
         test_a_door_report_rings_only_while_nobody_acts,

@@ -17,9 +17,7 @@
 #define RIGHT "13900000002"
 #define OTHER "13700000003"
 #define PERSON                                                                                     \
-    {                                                                                              \
-        .json = "{\"name\":\"Zhao\",\"phone\":\"" WRONG "\"}", .phone = WRONG, .erase_days = 2     \
-    }
+    {.json = "{\"name\":\"Zhao\",\"phone\":\"" WRONG "\"}", .phone = WRONG, .erase_days = 2}
 
 static const char content[] =
     "[\"series\",\"class\",{\"id\":\"class\",\"station\":\"demo\",\"name\":\"C\",\"capacity\":2,"

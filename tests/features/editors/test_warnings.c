@@ -47,7 +47,7 @@ struct claim {
     "set series rider-tea 'when':null,'repeat':{'every':'week','weekdays':['" day "']};"
 #define TEA_FOR(n) "set series rider-tea 'party_max':1,'capacity':" n ";"
 #define SEASON                                                                                     \
-    "set season winter 'name':'冬天','audience':'resident','until':'2026-12-20','items':[{'id':" \
+    "set season winter 'name':'冬天','audience':'resident','until':'2026-12-20','items':[{'id':"   \
     "'book','icon':'calendar','name':'冬天的活动','target':'activities'}],"
 #define GREETING "set menu resident 'greeting':'天冷加衣';"
 #define NOTICE "set notice - 'kind':'news','title':'周五停水','body':'请存水',"

@@ -396,7 +396,7 @@ static void test_a_lunch_break_passes_no_call_on(void)
 
 int main(void)
 {
-    static void (*const tests[])(struct scene * scene) = {
+    static void (*const tests[])(struct scene *scene) = {
         test_an_unconfirmed_stay_rings_on_its_eighth_day,
         test_an_earlier_releases_entries_keep_their_meaning,
         test_a_stale_kiosk_ends_no_stay,

@@ -8,10 +8,10 @@
 #include "features/studio/objects.h"
 
 #define CLASS                                                                                      \
-    "'icon':'book','name':'手机课','line':'从头学起','cost':'免费','category':'learn',"   \
+    "'icon':'book','name':'手机课','line':'从头学起','cost':'免费','category':'learn',"            \
     "'repeat':{'every':'week','weekdays':['wed']},'starts':'09:00','ends':'10:00','capacity':8"
 #define FORM                                                                                       \
-    "'icon':'doc','name':'借梯子','line':'两天内答复','cost':'免费','category':'home',"  \
+    "'icon':'doc','name':'借梯子','line':'两天内答复','cost':'免费','category':'home',"            \
     "'urgencies':[{'id':'urgent','name':'一般','promise':'两天内','within':{'unit':'hours','n':48}}]"
 #define SERVICE "'icon':'doc','name':'磨刀','line':'每周一次','cost':'免费','category':'elder'"
 

@@ -27,8 +27,8 @@
     "'urgencies':[{'id':'now','name':'急','promise':'" promise "','within':" within "}]"
 #define SOFT URGENCY("下次值班时回话", "{'unit':'working-days','n':1}")
 #define LEAK                                                                                             \
-    "{'icon':'doc','name':'漏水','line':'楼里漏水','category':'home',"                             \
-    "'fields':[{'id':'what','kind':'choice','required':true,'label':'哪里',"                           \
+    "{'icon':'doc','name':'漏水','line':'楼里漏水','category':'home',"                                   \
+    "'fields':[{'id':'what','kind':'choice','required':true,'label':'哪里',"                             \
     "'options':[{'id':'pipe','name':'水管爆了','urgency':'now'},{'id':'tap','name':'龙头'}]}]," URGENCY( \
         "30 分钟内处理", "{'unit':'minutes','n':30}") "}"
 
@@ -236,7 +236,7 @@ static void test_postponing(struct office *office)
 }
 
 #define WITHIN(hours)                                                                              \
-    "'urgencies':[{'id':'urgent','name':'一般','promise':'48 小时内回话',"                  \
+    "'urgencies':[{'id':'urgent','name':'一般','promise':'48 小时内回话',"                         \
     "'within':{'unit':'hours','n':" hours "}}]"
 
 static const char *share(struct office *office, enum content_kind kind, const char *object)

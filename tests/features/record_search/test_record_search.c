@@ -27,7 +27,7 @@
 #define CONTENT(fix, estate)                                                                       \
     ",['grid','g1',{'id':'g1','station':'demo','name':'G'}]"                                       \
     ",['grid','g2',{'id':'g2','station':'demo','name':'F'}]"                                       \
-    ",['lendable','chairs',{'id':'chairs','station':'demo','group':'chair','name':'轮椅',"       \
+    ",['lendable','chairs',{'id':'chairs','station':'demo','group':'chair','name':'轮椅',"         \
     "'lent':'counted','hours':24,'count':5}]" KIND("fix", "小修", fix) KIND("law", "法律", SECRET) \
         KIND("meet", "约个时间", "") ESTATE("e", "g1", estate) ESTATE("far", "g2", "望河公寓")
 

@@ -554,7 +554,7 @@ static void test_a_note_that_a_release_shared_survives_a_rebuild(struct stage *s
 
 int main(void)
 {
-    static void (*const tests[])(struct stage * s) = {
+    static void (*const tests[])(struct stage *s) = {
         test_both_slips_follow_and_neither_reads_the_other,
         test_the_higher_urgency_and_the_earlier_times_hold,
         test_another_kind_is_merged_and_promised_nothing_past,

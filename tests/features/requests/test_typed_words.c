@@ -298,7 +298,7 @@ static void test_a_typed_reference_opens_nothing(struct stage *s)
 
 int main(void)
 {
-    static void (*const tests[])(struct stage * s) = {
+    static void (*const tests[])(struct stage *s) = {
         test_words_are_encrypted_until_they_go_with_their_request,
         test_an_open_request_keeps_its_words,
         test_a_ready_sentence_stays_plain,

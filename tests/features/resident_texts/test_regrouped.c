@@ -142,15 +142,15 @@ static void test_another_clerk_does_not_call_off_the_repairer(struct stage *s)
 
 int main(void)
 {
-    static void (*const tests[])(struct stage *
-                                 s) = {test_a_step_on_either_is_told_to_both,
-                                       test_both_hear_that_it_is_referred,
-                                       test_another_clerk_does_not_call_off_the_repairer,
-                                       test_a_withdrawn_job_calls_off_the_neighbours_visit,
-                                       test_only_the_lead_is_asked_about_a_finished_job,
-                                       test_she_who_has_withdrawn_hears_no_more,
-                                       test_a_kind_that_becomes_confidential_is_not_named,
-                                       test_another_kind_is_announced};
+    static void (*const tests[])(struct stage *s) = {
+        test_a_step_on_either_is_told_to_both,
+        test_both_hear_that_it_is_referred,
+        test_another_clerk_does_not_call_off_the_repairer,
+        test_a_withdrawn_job_calls_off_the_neighbours_visit,
+        test_only_the_lead_is_asked_about_a_finished_job,
+        test_she_who_has_withdrawn_hears_no_more,
+        test_a_kind_that_becomes_confidential_is_not_named,
+        test_another_kind_is_announced};
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         struct stage stage;
         start(&stage, TEXTS);

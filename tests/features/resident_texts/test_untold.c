@@ -398,17 +398,17 @@ static void test_a_long_list_is_counted_right_after_each_change(struct stage *s)
 
 int main(void)
 {
-    void (*const tests[])(struct stage * s) = {test_an_elder_has_one_row_for_four_pieces_of_news,
-                                               test_a_reply_after_the_list_was_read_stays,
-                                               test_who_gets_a_row_for_a_reply,
-                                               test_a_visit_that_is_off_needs_no_number,
-                                               test_haircuts_that_end_earlier_are_no_news,
-                                               test_a_month_has_few_rows_a_day,
-                                               test_nobody_drops_off_untold,
-                                               test_a_result_stays_folded_until_it_is_told,
-                                               test_the_call_about_a_closed_request_is_handed_over,
-                                               test_whoever_was_told_done_hears_of_a_reopening,
-                                               test_a_long_list_is_counted_right_after_each_change};
+    void (*const tests[])(struct stage *s) = {test_an_elder_has_one_row_for_four_pieces_of_news,
+                                              test_a_reply_after_the_list_was_read_stays,
+                                              test_who_gets_a_row_for_a_reply,
+                                              test_a_visit_that_is_off_needs_no_number,
+                                              test_haircuts_that_end_earlier_are_no_news,
+                                              test_a_month_has_few_rows_a_day,
+                                              test_nobody_drops_off_untold,
+                                              test_a_result_stays_folded_until_it_is_told,
+                                              test_the_call_about_a_closed_request_is_handed_over,
+                                              test_whoever_was_told_done_hears_of_a_reopening,
+                                              test_a_long_list_is_counted_right_after_each_change};
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         struct stage stage;
         start(&stage, 0);

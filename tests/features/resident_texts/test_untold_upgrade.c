@@ -107,8 +107,8 @@ static void test_texts(struct stage *s)
 
 int main(void)
 {
-    void (*const tests[])(struct stage * s) = {test_bookings, test_replies, test_texts,
-                                               test_earlier_calls_enter_the_history};
+    void (*const tests[])(struct stage *s) = {test_bookings, test_replies, test_texts,
+                                              test_earlier_calls_enter_the_history};
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++) {
         struct stage stage;
         start(&stage, 0);

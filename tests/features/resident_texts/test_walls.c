@@ -20,7 +20,7 @@
 #define WALL(id, more)                                                                             \
     ",[\"wall\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"page\":\"p\","                \
     "\"request\":\"wish\",\"steps\":[{\"id\":\"a\",\"name\":\"A\"},"                               \
-    "{\"id\":\"b\",\"name\":{\"zh\":\"商量过\",\"en\":\"Discussed\"}},"                         \
+    "{\"id\":\"b\",\"name\":{\"zh\":\"商量过\",\"en\":\"Discussed\"}},"                            \
     "{\"id\":\"c\",\"name\":\"LAST\"}]," more "}]"
 
 #define WISH REQUEST("wish", "心愿", STEP("posted", "POSTED") "," STEP("done", "GRANTED"))

@@ -703,7 +703,7 @@ static void test_an_export_is_recorded_first(struct stage *s)
 
 int main(void)
 {
-    static void (*const tests[])(struct stage * s) = {
+    static void (*const tests[])(struct stage *s) = {
         test_order_tabs_and_filters,
         test_a_request_stays_urgent_without_its_kind,
         test_the_desks_slip_has_the_promise_and_the_language,

@@ -27,7 +27,7 @@
     ",[\"request\",\"" id "\",{\"id\":\"" id "\",\"station\":\"demo\",\"name\":\"Kind-" id         \
     "\"," more URGENCY                                                                             \
     ",\"fields\":[{\"id\":\"at\",\"kind\":\"place\",\"place\":\"building\",\"class\":\"" class     \
-        "\",\"label\":\"Q\"}]}]"
+    "\",\"label\":\"Q\"}]}]"
 #define WITHOUT_JOT                                                                                \
     ",[\"estate\",\"e\",{\"id\":\"e\",\"station\":\"demo\",\"grid\":\"g1\",\"name\":\"E\","        \
     "\"buildings\":[{\"first\":1,\"last\":2,\"units\":1,\"floors\":1,\"rooms\":1}]}]"              \

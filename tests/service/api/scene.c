@@ -71,7 +71,7 @@ static void run_steps(struct scene *scene, struct api_call *call)
     if (call->status != 0) {
         return;
     }
-    void (*meanwhile)(struct scene * scene) = scene->meanwhile;
+    void (*meanwhile)(struct scene *scene) = scene->meanwhile;
     scene->meanwhile = NULL;
     if (meanwhile != NULL) {
         meanwhile(scene);

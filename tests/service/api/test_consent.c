@@ -285,7 +285,7 @@ static void test_the_words_follow_the_facts(struct scene *s)
 
 int main(void)
 {
-    static void (*const tests[])(struct scene * s) = {
+    static void (*const tests[])(struct scene *s) = {
         test_only_a_yes_for_this_system_counts,
         test_a_consent_outlasts_a_new_key_but_not_the_last,
         test_staff_note_later_answers,

@@ -13,11 +13,11 @@
 #define LAMP(rest) REQUEST("street-light", "'answers':{'what':'out','place':" rest)
 #define AT_LOCKERS "{'road':'river-road','landmark':'swap'}"
 #define ERRAND(answers)                                                                            \
-    REQUEST("errand-shop", "'contact':{'name':'周','phone':'13800001234'},'answers':{"            \
+    REQUEST("errand-shop", "'contact':{'name':'周','phone':'13800001234'},'answers':{"             \
                            "'when':'morning','door':{'estate':'lane-houses','building':2,"         \
                            "'unit':1}," answers "}")
 #define REPAIR(when, room)                                                                         \
-    REQUEST("home-repair", "'contact':{'name':'周','phone':'13800001234'},'answers':{"            \
+    REQUEST("home-repair", "'contact':{'name':'周','phone':'13800001234'},'answers':{"             \
                            "'what':'tap','when':" when ",'door':{'estate':'fangji',"               \
                            "'building':1,'unit':1" room "}}")
 

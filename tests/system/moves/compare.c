@@ -254,7 +254,7 @@ static struct sheet read_export(struct walk *walk)
 
 /* A statement must be a static string, because the database finds it again by its address. */
 #define JUDGE_TIME(came)                                                                           \
-    "SELECT CASE WHEN r.closed_at <= p.due_at OR " came " THEN '按时' ELSE '晚了' END"         \
+    "SELECT CASE WHEN r.closed_at <= p.due_at OR " came " THEN '按时' ELSE '晚了' END"             \
     " FROM request r JOIN request_promise p ON p.op = r.op WHERE r.ticket = ?1"
 
 static const char *find_cell(const struct sheet *sheet, const char *ticket, enum msg head)

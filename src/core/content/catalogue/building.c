@@ -173,8 +173,8 @@ bool building_is_group(const struct estate *estate, int64_t number)
 const char *building_name(const struct estate *estate, int64_t number, enum building_style style,
                           enum lang lang, struct arena *arena)
 {
-    static const enum msg numbered[] = {
-        [BUILDING_USUAL] = MSG_PLACE_BUILDING_NAME, [BUILDING_ALARM] = MSG_ALARM_BUILDING};
+    static const enum msg numbered[] = {[BUILDING_USUAL] = MSG_PLACE_BUILDING_NAME,
+                                        [BUILDING_ALARM] = MSG_ALARM_BUILDING};
     const char *label = building_find_label(estate, number, lang);
     if (label != NULL) {
         return arena_strdup(arena, label);

@@ -7,10 +7,7 @@
 #include "core/i18n/msg/studio.h"
 #include "core/i18n/msg/teams.h"
 
-#define WORDING(name, arguments)                                                                   \
-    {                                                                                              \
-        MSG_FILE_##name, MSG_ON_SCREEN_##name, arguments                                           \
-    }
+#define WORDING(name, arguments) {MSG_FILE_##name, MSG_ON_SCREEN_##name, arguments}
 
 static const struct screen_wording wordings[] = {
     /* Errors. */

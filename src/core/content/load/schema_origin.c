@@ -3,10 +3,7 @@
 
 enum { KEY_MAX = 80, EDITION_MAX = 10000, OBJECTS_MAX = 2000, PIECE_MAX = 200000 };
 
-#define STRING(name, need)                                                                         \
-    {                                                                                              \
-        .key = (name), .type = VALUE_STRING, .presence = (need), .max = KEY_MAX                    \
-    }
+#define STRING(name, need) {.key = (name), .type = VALUE_STRING, .presence = (need), .max = KEY_MAX}
 
 /* An entry is KIND/ID. It is not a reference, because the record outlives a retired object. */
 static const struct rule object_item = {.type = VALUE_STRING, .max = KEY_MAX};

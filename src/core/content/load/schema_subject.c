@@ -7,9 +7,7 @@
 enum { WORD_LIST_MAX = 2000, PAIRS_MAX = 20 };
 
 #define WORD_LIST(name)                                                                            \
-    {                                                                                              \
-        .key = (name), .type = VALUE_STRING, .presence = OPTIONAL, .max = WORD_LIST_MAX            \
-    }
+    {.key = (name), .type = VALUE_STRING, .presence = OPTIONAL, .max = WORD_LIST_MAX}
 
 const struct rule subject_item = {.type = VALUE_REF, .refs = KIND(SUBJECT)};
 

@@ -20,7 +20,7 @@ struct group {
     struct run {
         size_t first, last;
         struct run *next;
-    } * first, *last;
+    } *first, *last;
     struct group *next;
 };
 

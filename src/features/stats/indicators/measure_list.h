@@ -112,8 +112,8 @@ static inline uint64_t measure_kinds(enum measure measure)
 /* Of which days a column of a report tells, beside the period that is asked for. */
 #define REPORT_SPAN_LIST(X)                                                                        \
     X(PERIOD, "period")                                                                            \
-    X(BEFORE, "before")           /* 上月, 上季度 */                                          \
-    X(YEAR_SO_FAR, "year-so-far") /* 本年累计 */                                               \
+    X(BEFORE, "before")           /* 上月, 上季度 */                                               \
+    X(YEAR_SO_FAR, "year-so-far") /* 本年累计 */                                                   \
     X(YEAR_BEFORE, "year-before") /* 上年同期 */
 
 enum {

@@ -23,8 +23,8 @@ enum key_figure {
     KEY_LOANS,
     KEY_HAND_OUTS,
     KEY_COLLECTIONS, /* the times that somebody got supplies, however many items they were */
-    KEY_SERVICES, /* 服务人次, the sum of key_service_parts. It counts services, not people. */
-    KEY_SUMS,     /* The rates follow, which are made of the sums. */
+    KEY_SERVICES,    /* 服务人次, the sum of key_service_parts. It counts services, not people. */
+    KEY_SUMS,        /* The rates follow, which are made of the sums. */
     KEY_ON_TIME_RATE = KEY_SUMS,
     KEY_SATISFACTION,
     KEY_FIGURES

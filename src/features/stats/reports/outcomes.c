@@ -1,7 +1,7 @@
 /* How requests ended and how each outside party did: a paper of its own, and the second sheet of a
  * form that counts requests. */
-#include "core/i18n/msg/figures.h"
 #include "features/stats/indicators/outcomes.h"
+#include "core/i18n/msg/figures.h"
 #include "features/stats/reports/making.h"
 
 static struct amount count_ending(const struct making *making, const struct figure *figure)

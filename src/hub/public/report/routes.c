@@ -310,7 +310,7 @@ static void finish_report(struct public_visit *visit)
                                  : NULL;
         (void)refuse(report, HAS_MISTAKES,
                      reason == NULL ? text_get(html->lang, MSG_REPORT_TRY_AGAIN)
-                     : is_join      ? text_get(html->lang, MSG_REPORT_JOIN_GONE)
+                     : is_join ? text_get(html->lang, MSG_REPORT_JOIN_GONE)
                                : text_fmt(html->arena, html->lang, MSG_REPORT_REFUSED, reason));
     }
 }

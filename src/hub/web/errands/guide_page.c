@@ -278,9 +278,10 @@ static void put_errands(const struct turn *turn, struct html *html, const struct
     int64_t first = 0, found = 0;
     words = words != NULL ? words : "";
     (void)str_to_int(from != NULL ? from : "", 0, INT32_MAX, &first);
-    html_write(html,
-               "<div class=\"card content-list\"><form class=\"filters\" action=\"" COUNTER_ROOT
-                   ERRANDS_ROOT "\">");
+    html_write(
+        html,
+        "<div class=\"card content-list\"><form class=\"filters\" action=\"" COUNTER_ROOT ERRANDS_ROOT
+        "\">");
     html_hidden(html, "station", turn->station);
     html_write(
         html,

@@ -19,7 +19,7 @@ struct more_ops {
         struct op_id id;
         struct buf said, personal;
         int32_t erase_days;
-    } * ops;
+    } *ops;
     size_t n;
     int64_t done, refused;
 };

@@ -13,8 +13,8 @@
  */
 #define PICTURES_SEEN_FIELD "f.picture_seen"
 
-static const char *const name_fields[LANG_COUNT] = {
-    [LANG_ZH] = "f.picture_zh", [LANG_EN] = "f.picture_en"};
+static const char *const name_fields[LANG_COUNT] = {[LANG_ZH] = "f.picture_zh",
+                                                    [LANG_EN] = "f.picture_en"};
 
 /* The field as it is now: what was typed, and otherwise what the page has. */
 struct picture_state {
@@ -57,8 +57,8 @@ static struct picture_state read_state(const struct turn *turn, const struct pic
 /* pictures.js shows this part once there is a picture. */
 static void put_chosen(struct html *html, const struct picture_state *state)
 {
-    static const enum msg labels[LANG_COUNT] = {
-        [LANG_ZH] = MSG_KEY_PHOTO_NAME, [LANG_EN] = MSG_PICTURES_ENGLISH};
+    static const enum msg labels[LANG_COUNT] = {[LANG_ZH] = MSG_KEY_PHOTO_NAME,
+                                                [LANG_EN] = MSG_PICTURES_ENGLISH};
     const char *hash = state->has_upload ? state->upload.hash : json_word(state->saved, "picture");
     const char *link = hash[0] != '\0'
                            ? html_address(html->arena, COUNTER_ROOT PICTURES_UPLOAD "/%s", hash)

@@ -1,7 +1,7 @@
 /* What a room is asked beside its start: until when, for how many, and what for. */
+#include "core/i18n/msg/hours.h"
 #include "base/str.h"
 #include "core/i18n/msg/bookings.h"
-#include "core/i18n/msg/hours.h"
 #include "kiosk/screens/booking/sessions.h"
 
 /* Up to here every number has its key; then the round ones. */

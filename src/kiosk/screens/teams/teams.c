@@ -1,6 +1,6 @@
 /* The teams of a station, and one of them: 来看, 来学, 请他们演, and what it did lately. */
-#include "base/str.h"
 #include "core/i18n/msg/teams.h"
+#include "base/str.h"
 #include "features/teams/content.h"
 #include "kiosk/layout/menu.h"
 #include "kiosk/layout/promise_text.h"

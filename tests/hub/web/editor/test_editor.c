@@ -19,8 +19,8 @@
 
 enum { IDLE_MINUTES = 31, EXAMPLE_OBJECTS_LEAST = 400 };
 
-#define CLASS                                                                                        \
-    "f.name=手机课堂|f.line=教到会为止|f.repeat.weekdays.tue=1|f.starts=15:00|f.ends=16:30" \
+#define CLASS                                                                                      \
+    "f.name=手机课堂|f.line=教到会为止|f.repeat.weekdays.tue=1|f.starts=15:00|f.ends=16:30"        \
     "|f.category=learn"
 
 static struct browser head, other, officer;

@@ -21,7 +21,7 @@
     "\"lent\":\"scanned\",\"days\":3,\"count\":4,\"pause_after_days\":7,\"pause_days\":7,"         \
     "\"contact\":{\"phone\":\"required\",\"name\":\"none\"}"
 #define FAR                                                                                        \
-    ",[\"station\",\"far\",{\"id\":\"far\",\"name\":\"远站\",\"phone\":\"1\","                   \
+    ",[\"station\",\"far\",{\"id\":\"far\",\"name\":\"远站\",\"phone\":\"1\","                     \
     "\"counter_page\":true,\"desk\":{\"opens\":\"08:30\",\"closes\":\"17:30\"}}]"
 
 static const char content[] =
