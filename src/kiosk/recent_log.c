@@ -11,6 +11,7 @@
 #include "base/arena.h"
 #include "base/file.h"
 #include "base/log.h"
+#include "base/scope.h"
 #include "base/utf8.h"
 #include "core/domain/number.h"
 #include "features/remote_help/names.h"
@@ -147,7 +148,7 @@ struct recent_log *recent_log_start(void)
 
 void recent_log_use_file(struct recent_log *log, const char *dir)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct buf all = {0};
     char path[PATH_MAX], *earlier = NULL;
     size_t len = 0;
@@ -155,7 +156,6 @@ void recent_log_use_file(struct recent_log *log, const char *dir)
     if (file_read(&arena, path, FILE_MAX, &earlier, &len) == OK) {
         append_valid(&all, earlier, len);
     }
-    arena_fini(&arena);
     pthread_mutex_lock(&log->mutex);
     buf_append(&all, log->lines.data, log->lines.len);
     buf_fini(&log->lines);

@@ -1,4 +1,5 @@
 #include "base/crash_file.h"
+#include "base/scope.h"
 #include "kiosk/state.h"
 
 #include "base/version.h"
@@ -78,7 +79,7 @@ static void wake(void *ctx)
 /* The report goes into the log, so that a technician can fetch it without a visit. */
 static void note_last_crash(struct shell *shell)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char path[PATH_MAX];
     kiosk_data_name_crash_file(shell->options, path);
     struct crashes crashes = crash_file_read_recent(&arena, path, shell->env.wall(shell->env.ctx));
@@ -86,7 +87,6 @@ static void note_last_crash(struct shell *shell)
         shell->crashed_at = crashes.at;
         recent_log_add(shell->remote.log, crashes.report);
     }
-    arena_fini(&arena);
 }
 
 void remote_help_start(struct shell *shell)

@@ -1,5 +1,6 @@
 #include "kiosk/station_words.h"
 
+#include "base/scope.h"
 #include "core/content/catalogue/catalogue.h"
 
 static bool serves(int kind, enum entry_purpose purpose)
@@ -16,7 +17,7 @@ static bool serves(int kind, enum entry_purpose purpose)
 void station_words_append(struct store *store, const char *station, enum entry_purpose purpose,
                           struct buf *out)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct content_row *rows = NULL;
     size_t n = store_content(store, station, &arena, &rows);
     for (size_t i = 0; i < n; i++) {
@@ -24,5 +25,4 @@ void station_words_append(struct store *store, const char *station, enum entry_p
             buf_puts(out, rows[i].json);
         }
     }
-    arena_fini(&arena);
 }

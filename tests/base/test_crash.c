@@ -11,6 +11,7 @@
 
 #include "base/crash.h"
 #include "base/crash_file.h"
+#include "base/scope.h"
 #include "base/service.h"
 #include "support/check.h"
 
@@ -87,7 +88,7 @@ static void check_crash(const char *path, enum way way, int number, const char *
 static void check_long_and_spoilt_file(int fd, const char *path)
 {
     enum { REPORTS = 10000 };
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     for (int i = 1; i <= REPORTS; i++) {
         dprintf(fd, "crash %d SIGBUS 1 -\xff%ccrash 99999999999999999999 x\ncrash 5\n", i, 0);
     }
@@ -96,7 +97,6 @@ static void check_long_and_spoilt_file(int fd, const char *path)
     struct crashes found = crash_file_read_recent(&arena, path, REPORTS);
     CHECK(found.count < REPORTS && found.at == REPORTS);
     CHECK_STR(found.summary, "SIGBUS 1 -");
-    arena_fini(&arena);
 }
 
 int main(void)

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "base/arena.h"
+#include "base/scope.h"
 #include "core/crypto/env_real.h"
 #include "core/store/ops/fleet.h"
 #include "core/store/ops/replica.h"
@@ -60,7 +61,7 @@ bool beside_has_op(size_t i)
 json_t *bench_beside(void)
 {
     char folder[BENCH_PATH_SIZE], content[BENCH_PATH_SIZE + 16], port[16];
-    struct world *world = xalloc(sizeof *world);
+    SCOPED_FREE struct world *world = xalloc(sizeof *world);
     struct process hub = {0};
     bench_folder_make(folder);
     snprintf(content, sizeof content, "%s/content", folder);
@@ -81,7 +82,6 @@ json_t *bench_beside(void)
     if (process_end(&hub, SIGTERM) != 0 || figures == NULL) {
         bench_fail("the benchmark failed; the hub's log is in %s", folder);
     }
-    free(world);
     bench_folder_remove(folder);
     return figures;
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/ticket.h"
 #include "core/store/store.h"
@@ -50,7 +51,7 @@ json_t *bench_flood(void)
 {
     char folder[BENCH_PATH_SIZE], content[BENCH_PATH_SIZE + 16], list[BENCH_PATH_SIZE + 16];
     char port[16];
-    struct world *world = xalloc(sizeof *world);
+    SCOPED_FREE struct world *world = xalloc(sizeof *world);
     struct process hub = {0};
     bench_folder_make(folder);
     (void)snprintf(content, sizeof content, "%s/content", folder);
@@ -71,7 +72,6 @@ json_t *bench_flood(void)
     if (process_end(&hub, SIGTERM) != 0 || figures == NULL) {
         bench_fail("the benchmark failed; the hub's log is in %s", folder);
     }
-    free(world);
     bench_folder_remove(folder);
     return figures;
 }

@@ -8,6 +8,7 @@
 #include <time.h>
 
 #include "base/arena.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/env_real.h"
 #include "core/store/ops/fleet.h"
@@ -99,8 +100,8 @@ static void multiply_content(struct office *office)
 static void sign_in_all(struct office *office, struct hub_data *data)
 {
     static const enum member_role roles[] = {MEMBER_HEAD, MEMBER_GREETER, MEMBER_GREETER};
-    struct sessions *sessions = xalloc(sizeof *sessions);
-    struct buf cookies = {0};
+    SCOPED_FREE struct sessions *sessions = xalloc(sizeof *sessions);
+    SCOPED_BUF cookies = {0};
     sessions_init(sessions, &office->world.env, &data->keys);
     for (size_t i = 0; i < (size_t)office->logins + PROBES + CROWD; i++) {
         struct member member = probes[i % PROBES];
@@ -123,13 +124,10 @@ static void sign_in_all(struct office *office, struct hub_data *data)
         buf_printf(&cookies, "%s %s\n", member.id, cookie);
     }
     size_t n = 0;
-    struct login_row *rows = sessions_export(sessions, &n);
+    SCOPED_FREE struct login_row *rows = sessions_export(sessions, &n);
     login_save_all(data->store, rows, n);
     file_write(path_of(office, "logins"), cookies.data, cookies.len);
     sessions_fini(sessions);
-    buf_fini(&cookies);
-    free(rows);
-    free(sessions);
 }
 
 static void enrol_all(struct world *world, struct store *store)
@@ -284,7 +282,7 @@ static void measure_on_postgres(struct office *office)
 
 json_t *bench_office_in(const char *kept, bool is_on_postgres)
 {
-    struct office *office = xalloc(sizeof *office);
+    SCOPED_FREE struct office *office = xalloc(sizeof *office);
     office->logins = read_size("YIZHAN_BENCH_LOGINS", 500, 1, LOGINS_MOST);
     if (kept == NULL) {
         bench_folder_make(office->folder);
@@ -309,7 +307,6 @@ json_t *bench_office_in(const char *kept, bool is_on_postgres)
     }
     json_t *figures = office->figures;
     arena_fini(&office->arena);
-    free(office);
     return figures;
 }
 

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "hub/client.h"
@@ -84,10 +85,9 @@ static bool exchange_once(struct pacer *run, size_t kiosk, bool has_op)
     if (speaker->stage == STAGE_HELLO) {
         speaker_put_hello(run->plan->world, speaker, &request);
     } else {
-        char *ops = has_op ? make_request_op(run, kiosk) : NULL;
+        SCOPED_FREE char *ops = has_op ? make_request_op(run, kiosk) : NULL;
         speaker_put_sync(&(struct plan){.incarnation = INCARNATION}, speaker,
                          has_op ? ops : SPEAKER_NO_OPS, 0, &request);
-        free(ops);
     }
     client_send(&run->line, request.data, request.len);
     buf_fini(&request);
@@ -98,7 +98,7 @@ static bool exchange_once(struct pacer *run, size_t kiosk, bool has_op)
     if (has_op && strstr(run->reply.body, "\"code\":\"accepted\"") == NULL) {
         bench_fail("a request was not accepted: %.300s", run->reply.body);
     }
-    json_t *answer = json_loadb(run->reply.body, run->reply.body_len, 0, NULL);
+    json_auto_t *answer = json_loadb(run->reply.body, run->reply.body_len, 0, NULL);
     const json_t *cursor = json_object_get(answer, "cursor");
     if (speaker->stage == STAGE_HELLO) {
         speaker_take_hello(speaker, answer);
@@ -106,7 +106,6 @@ static bool exchange_once(struct pacer *run, size_t kiosk, bool has_op)
         str_copy(speaker->cursor.run, sizeof speaker->cursor.run, wire_text(cursor, "run"));
         speaker->cursor.seq = wire_int(cursor, "seq", 0);
     }
-    json_decref(answer);
     return true;
 }
 
@@ -185,7 +184,7 @@ static json_t *report(struct pacer *run)
 json_t *pacer_run(const struct pacer_plan *plan, unsigned port, const char *const *words)
 {
     assert(strlen(plan->letters) <= PACER_PHASES_MAX);
-    struct pacer *run = xalloc(sizeof *run);
+    SCOPED_FREE struct pacer *run = xalloc(sizeof *run);
     int letters = -1;
     run->plan = plan;
     for (size_t i = 0; i < plan->kiosks; i++) {
@@ -202,6 +201,5 @@ json_t *pacer_run(const struct pacer_plan *plan, unsigned port, const char *cons
     for (size_t i = 0; i < plan->kiosks; i++) {
         buf_fini(&run->speakers[i].body);
     }
-    free(run);
     return figures;
 }

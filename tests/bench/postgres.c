@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "base/arena.h"
+#include "base/scope.h"
 #include "hub/process.h"
 
 #include "server.h"
@@ -71,7 +72,7 @@ static json_t *report(const struct comparison *self)
 json_t *bench_postgres(void)
 {
     char folder[BENCH_PATH_SIZE];
-    struct comparison *self = xalloc(sizeof *self);
+    SCOPED_FREE struct comparison *self = xalloc(sizeof *self);
     self->server = server_start();
     bench_folder_make(folder);
     world_make(folder, AT_ONCE, &self->world);
@@ -86,6 +87,5 @@ json_t *bench_postgres(void)
     json_t *figures = report(self);
     plan_fini(&self->plan);
     bench_folder_remove(folder);
-    free(self);
     return figures;
 }

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <time.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/badge.h"
 #include "core/domain/number.h"
@@ -66,7 +67,7 @@ void street_hire(struct store *store, const struct env *env, struct member *memb
 {
     static const char pin[] = "190283";
     char code[BADGE_CODE_SIZE];
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     struct verdict verdict;
     struct apply_context context = {.arrived_at = env->wall(env->ctx), .by_staff = true};
     (void)snprintf(member->name, sizeof member->name, "%.40s", member->id);
@@ -84,7 +85,6 @@ void street_hire(struct store *store, const struct env *env, struct member *memb
     member_put_body(member, &body);
     must(store_submit(store, OP_MEMBER, body.data, NULL, &context, NULL, &verdict), "hiring");
     must_accept(&verdict, body.data);
-    buf_fini(&body);
 }
 
 /* ---- people ---- */
@@ -120,11 +120,10 @@ static const char *put_details(struct street *street, int64_t i)
 
 static unsigned char *seal(struct life *life, const char *personal, struct envelope *out)
 {
-    struct buf plain = {0};
+    SCOPED_BUF plain = {0};
     unsigned char *box = NULL;
     buf_puts(&plain, personal);
     must(envelope_seal(life->hub.store, &life->hub.env, NULL, &plain, "", &box, out), "sealing");
-    buf_fini(&plain);
     return box;
 }
 
@@ -147,7 +146,7 @@ static instant enter_residents(struct life *life, struct story *story)
     for (; street->entered < street->size.residents; street->entered++) {
         struct envelope envelope;
         int door = (int)(street->entered / 3);
-        unsigned char *box = seal(
+        SCOPED_FREE unsigned char *box = seal(
             life,
             arena_printf(&street->arena, "{%s,%s,\"unit\":\"%d\",\"room\":\"%d%02d\"}",
                          put_person(street, street->entered), put_details(street, street->entered),
@@ -158,7 +157,6 @@ static instant enter_residents(struct life *life, struct story *story)
                                      "\"station\":\"demo\",\"estate\":\"towers\",\"building\":%d",
                                      door / 400 % 60 + 1),
                         &envelope);
-        free(box);
         arena_reset(&street->arena);
     }
     return 0;
@@ -196,7 +194,7 @@ static bool send_ticket(struct life *life, struct story *story, enum op_kind kin
     struct street_station *station = (struct street_station *)story->subject;
     struct street *street = station->street;
     struct envelope envelope = life->stranger;
-    unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = NULL;
     bool is_first_residents =
         station == street->stations && kind == OP_FILE && story_chance(life, 1);
     int person = is_first_residents ? 0 : story_roll(life, (size_t)street->size.residents);
@@ -213,9 +211,7 @@ static bool send_ticket(struct life *life, struct story *story, enum op_kind kin
         envelope.contact[i] = street->contact[i];
     }
     number_make(station->kiosk.number, ++station->kiosk.tickets, story->id);
-    bool is_accepted = send_op(life, story, kind, more, &envelope);
-    free(box);
-    return is_accepted;
+    return send_op(life, story, kind, more, &envelope);
 }
 
 /* story->n counts the steps: it is filed, taken, done and rated. */
@@ -336,7 +332,7 @@ static void open_stations(struct life *life, struct street *street)
 
 void street_make(const char *folder, const char *content, struct street_size size)
 {
-    struct street *street = xalloc(sizeof *street);
+    SCOPED_FREE struct street *street = xalloc(sizeof *street);
     int64_t days = (size.ops - size.residents) / OPS_A_DAY;
     day_number first =
         day_of_instant(time(NULL)) - (day_number)(days > DAYS_LEAST ? days : DAYS_LEAST);
@@ -364,5 +360,4 @@ void street_make(const char *folder, const char *content, struct street_size siz
     life_live(life, street->end);
     life_end(life);
     arena_fini(&street->arena);
-    free(street);
 }

@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/utf8.h"
 #include "hub/public/frame/posted.h"
 
@@ -25,7 +26,7 @@ static void check_form(const char *type, const char *body, size_t len, struct ar
 /* The input is what a phone posts, in both encodings, and also each of its headers. */
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char *text = arena_alloc(&arena, len + 1);
     if (len > 0) {
         memcpy(text, data, len);
@@ -37,6 +38,5 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
     if (public_origin_is_own(&headers, "HTTPS://HUB.EXAMPLE/A")) {
         assert(strlen(strstr(text, "://")) == strlen("://hub.example"));
     }
-    arena_fini(&arena);
     return 0;
 }

@@ -1,4 +1,5 @@
 /* The HTML layer escapes each value for its place. */
+#include "base/scope.h"
 #include "core/i18n/msg/hall.h"
 #include "hub/html/components.h"
 #include "support/check.h"
@@ -63,11 +64,10 @@ static void test_page(struct html *html)
 
 int main(void)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct html html = {.arena = &arena, .lang = LANG_EN};
     test_values(&html);
     test_addresses(&html);
     test_page(&html);
-    arena_fini(&arena);
     return check_done();
 }

@@ -12,6 +12,7 @@
 #include <time.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "service/search/transcript.h"
 
@@ -39,10 +40,9 @@ static bool score_line(struct score *score, char *line)
     if (wanted == NULL || !is_answer(wanted)) {
         return false;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     enum crisis crisis =
         score->is_heard ? crisis_find_heard(transcript_clean(&arena, typed)) : crisis_find(typed);
-    arena_fini(&arena);
     bool is_helped = crisis != CRISIS_NONE, is_crisis = !str_equal(wanted, "none");
     const char *found = is_helped ? crisis_find_help(crisis)->word : "none";
     bool is_right = str_equal(found, wanted) || (is_helped && str_equal(wanted, "help"));
@@ -59,7 +59,7 @@ static bool score_line(struct score *score, char *line)
 
 int main(int argc, char **argv)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct score score = {0};
     for (int i = 1; i < argc; i++) {
         score.shows_all |= str_equal(argv[i], "--all");
@@ -72,7 +72,6 @@ int main(int argc, char **argv)
         file_read(&arena, argv[argc - 1], FILE_MAX, &text, &len) != OK) {
         (void)fputs("usage: score_crisis [--heard] [--all] QUERIES; QUERIES must be readable\n",
                     stderr);
-        arena_fini(&arena);
         return 2;
     }
     clock_t start = clock();
@@ -89,7 +88,6 @@ int main(int argc, char **argv)
     printf("ordinary queries with help  %d of %d\n", score.alarmed, score.ordinary);
     printf("processor time: %.2f ms a query\n",
            all > 0 ? 1000.0 * (double)(clock() - start) / CLOCKS_PER_SEC / all : 0);
-    arena_fini(&arena);
     bool is_right = all > 0 && score.helped == score.crises && score.misplaced + score.alarmed == 0;
     return status != 0 ? status : !is_right;
 }

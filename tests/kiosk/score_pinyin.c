@@ -11,6 +11,7 @@
 #include <time.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "kiosk/screens/world.h"
 
@@ -71,7 +72,7 @@ static bool score_lines(struct scorer *scorer, char *text)
 int main(int argc, char **argv)
 {
     static struct world world;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct scorer scorer = {.types_keys = argc < 3 || !str_equal(argv[1], "--least")};
     int first = scorer.types_keys ? 1 : 3;
     int64_t least = 0;
@@ -96,7 +97,6 @@ int main(int argc, char **argv)
            first_ms, scorer.keys > 0 ? scorer.all_ms / scorer.keys : 0, scorer.slowest_ms);
     entry_destroy(scorer.entry);
     world_close(&world);
-    arena_fini(&arena);
     if (!is_read) {
         return 2;
     }

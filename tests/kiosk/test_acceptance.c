@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "kiosk/app/scan.h"
 #include "kiosk/screens/dump.h"
 #include "kiosk/screens/maintenance/acceptance_file.h"
@@ -111,10 +112,9 @@ static void go_through_scanner_and_sound(struct world *world)
     check_pass(world, ACCEPT_HEADPHONES, true);
     world_event(world, (struct event){.kind = EVENT_HEADPHONES, .is_plugged = false});
     check_pass(world, ACCEPT_MICROPHONE, false);
-    struct buf page = {0};
+    SCOPED_BUF page = {0};
     dump_page(NULL, app_frame(&world->app), &page);
     CHECK(strstr(page.data, "驿站机有话筒") != NULL);
-    buf_fini(&page);
     CHECK(world_tap(world, "#accept.skip"));
 }
 
@@ -138,7 +138,7 @@ static void restart(struct world *world, bool is_machine_too)
 
 static void check_slip(struct world *world)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct slip_data slip;
     CHECK(world_tap(world, "#accept.print") && world->slips == 1);
     CHECK(submission_slip(&world->app, &arena, &slip));
@@ -147,7 +147,6 @@ static void check_slip(struct world *world)
     CHECK_STR(slip.asked[ACCEPT_HUB].text, "没有验");
     CHECK_STR(slip.asked[ACCEPT_POWER].label, "13 断电再来电");
     CHECK(slip.printed_at && strstr(slip.printed_at, "2026"));
-    arena_fini(&arena);
 }
 
 static void test_all_steps(void)

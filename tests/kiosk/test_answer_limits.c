@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "kiosk/app/screen.h"
@@ -17,7 +18,7 @@ static const char form[] = "elder-fit";
 /* The form gets this question and a second one, and is opened. */
 static const struct request_kind *open_form(struct world *world, const char *question)
 {
-    struct buf members = {0};
+    SCOPED_BUF members = {0};
     buf_printf(&members,
                "{\"fields\":[{\"id\":\"what\",\"class\":\"open\",\"label\":{\"zh\":\"甲\"},%s},"
                "{\"id\":\"more\",\"class\":\"open\",\"label\":{\"zh\":\"乙\"},\"kind\":\"number\","
@@ -25,18 +26,15 @@ static const struct request_kind *open_form(struct world *world, const char *que
                question);
     app_wipe(&world->app, SCREEN_HOME, &world->effects);
     world_publish_changed(world, "kiosk-config", "request", form, members.data);
-    buf_fini(&members);
     app_go(&world->app, SCREEN_FORM, form);
     return catalogue_find_request(world->app.setup.catalogue, form);
 }
 
 static bool shows(struct world *world, const char *words)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     dump_page(NULL, app_frame(&world->app), &text);
-    bool is_there = strstr(text.data, words) != NULL;
-    buf_fini(&text);
-    return is_there;
+    return strstr(text.data, words) != NULL;
 }
 
 static bool goes_on(struct world *world)
@@ -54,13 +52,11 @@ static const char *get_typed(const struct phone_in *call, const char *name)
 static bool web_takes(struct world *world, const struct request_kind *kind, const char *text)
 {
     static struct draft draft;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct phone_in call = {
         .store = world->reader, .arena = &arena, .kind = kind, .get = get_typed, .typed = text};
     phone_in_read_request(&call, &draft);
-    bool is_taken = call.errors == NULL && str_equal(draft.answers[0].text, text);
-    arena_fini(&arena);
-    return is_taken;
+    return call.errors == NULL && str_equal(draft.answers[0].text, text);
 }
 
 static void test_longest_text(struct world *world)
@@ -72,7 +68,7 @@ static void test_longest_text(struct world *world)
     struct draft *draft = &world->app.visit.draft;
     struct intent *intent = xalloc(sizeof *intent);
     const struct buf no_note = {0};
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     for (int i = 0; i < MOST / 10; i++) {
         CHECK(world_tap(world, "#field.what.a"));
     }
@@ -90,7 +86,6 @@ static void test_longest_text(struct world *world)
     CHECK(web_takes(world, kind, text.data));
     buf_putc(&text, 'a');
     CHECK(!web_takes(world, kind, text.data));
-    buf_fini(&text);
 }
 
 /* In large type on a wide screen, the longest answer is higher than a page of the review. */

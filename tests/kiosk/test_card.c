@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/common.h"
@@ -43,11 +44,9 @@ struct stage {
 
 static bool shows(struct stage *s, const char *words)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     dump_page(NULL, app_frame(&s->world.app), &text);
-    bool is_there = strstr(text.data, words) != NULL;
-    buf_fini(&text);
-    return is_there;
+    return strstr(text.data, words) != NULL;
 }
 
 static const char *screen(const struct stage *s)
@@ -137,10 +136,9 @@ static int64_t count(struct stage *s, const char *sql)
 static bool last_ticket_has(struct stage *s, const char *words)
 {
     char text[2 * LONG_NOTE_LEN] = "";
-    json_t *person = envelope_open(s->world.store, &s->world.hub_keys,
-                                   count(s, "SELECT max(op) FROM ticket"), NULL);
+    json_auto_t *person = envelope_open(s->world.store, &s->world.hub_keys,
+                                        count(s, "SELECT max(op) FROM ticket"), NULL);
     CHECK(json_dumpb(person, text, sizeof text - 1, 0) > 0);
-    json_decref(person);
     return strstr(text, words) != NULL;
 }
 
@@ -548,11 +546,10 @@ static void test_a_long_list_is_true(struct stage *s)
     CHECK(rider->reports_n == 2 && shows(s, "还没人接") && !shows(s, "#list.next"));
     go(s, "list.previous list.next nav.home");
     CHECK_INT(rider->reports_n, RIDER_REPORTS_MAX);
-    struct buf all = {0};
+    SCOPED_BUF all = {0};
     rider_put_reports(s->world.store, &s->world.hub_keys, rider->card, RIDER_ALL_OPEN, s->world.now,
                       &all);
     CHECK(strstr(all.data, "\"more\":0") != NULL);
-    buf_fini(&all);
 
     const char *answer = arena_printf(
         &s->arena,
@@ -700,8 +697,8 @@ static void resend_door(struct stage *s, const char *card)
                    verdict;
     struct apply_context context = {.arrived_at = s->world.now, .recorded = &recorded};
     struct envelope envelope;
-    struct buf door = {0};
-    unsigned char *box = NULL;
+    SCOPED_BUF door = {0};
+    SCOPED_FREE unsigned char *box = NULL;
     buf_puts(&door, "{\"fields\":{\"door\":{\"estate\":\"fangji\",\"words\":\"Flat 7\"}}}");
     CHECK_INT(envelope_seal(s->world.store, &s->world.env, NULL, &door, "", &box, &envelope), OK);
     CHECK_INT(
@@ -709,8 +706,6 @@ static void resend_door(struct stage *s, const char *card)
                      arena_printf(&s->arena, "{\"card\":\"%s\",\"parts\":%d}", card, CARD_DOOR),
                      &envelope, &context, NULL, &verdict),
         OK);
-    free(box);
-    buf_fini(&door);
 }
 
 /* A Card, its Door and an Errand come from three kiosks. `sample` is a card with a door. */
@@ -769,7 +764,7 @@ static void test_a_copy_and_an_erasure_cover_it(struct stage *s)
     struct rights_subject subject = rights_subject_parse("13800000006", &s->arena);
     struct rights_found found;
     struct rights_erased erased;
-    struct buf plan = {0};
+    SCOPED_BUF plan = {0};
     CHECK(member_find(store, "li", &manager));
     CHECK_INT(rights_find(&call, &contact_cost_least, &subject, &found), OK);
     CHECK_INT(found.n, 2);
@@ -789,7 +784,6 @@ static void test_a_copy_and_an_erasure_cover_it(struct stage *s)
     CHECK_INT(count(s, "SELECT count(box) FROM envelope WHERE op >= (SELECT max(op) FROM card)"),
               0);
     CHECK(!works(s, card));
-    buf_fini(&plan);
 }
 
 static void test_an_old_cards_link_is_explained(struct stage *s)
@@ -931,12 +925,11 @@ static void test_open_errands_come_first(struct stage *s)
     CHECK(shows(s, "有事等您确认") && shows(s, "还没人接"));
     go(s, "home.card");
     CHECK(shows(s, "办好了，等您确认") && shows(s, "送到：") && shows(s, "扫小票"));
-    struct buf sent = {0};
+    SCOPED_BUF sent = {0};
     rider_put_reports(s->world.store, &s->world.hub_keys, s->world.app.visit.rider.card, 0,
                       s->world.now, &sent);
     CHECK(strstr(sent.data, "\"more\":1") && !strstr(sent.data, number) &&
           !strstr(sent.data, "the mat"));
-    buf_fini(&sent);
 }
 
 static void test_the_banner_means_that_it_is_listed(struct stage *s)
@@ -1121,12 +1114,11 @@ static void test_an_older_kiosk_gets_no_missed_booking(struct stage *s)
     go(s, "menu.haircut session.haircut-day.2026-12-10 session.book submit");
     CHECK(works(s, card));
     for (int is_off = 0; is_off <= 1; is_off++) {
-        struct buf sent = {0};
+        SCOPED_BUF sent = {0};
         rider_put_reports(s->world.store, &s->world.hub_keys, s->world.app.visit.rider.card, 0,
                           s->world.now, &sent);
         CHECK(strstr(sent.data, "\"booking_rows\":[{") != NULL);
         CHECK_INT(strstr(sent.data, "\"state\":\"missed\"") != NULL, is_off);
-        buf_fini(&sent);
         db_run(store_db(s->world.store),
                "UPDATE booking SET state = ?1 WHERE op = (SELECT max(op) FROM booking)", "s",
                is_off ? "booked" : "missed");

@@ -1,6 +1,7 @@
 /* The search and the forms in a crisis, at a station whose content has no word for one. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/search.h"
 #include "kiosk/app/screen.h"
@@ -112,19 +113,18 @@ static bool says(struct world *world, const char *words)
 
 static void test_a_crisis_is_found_anywhere_in_a_long_text(void)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const char *before = "";
     for (int i = 0; i < 20; i++) {
         CHECK_INT(crisis_form_find(arena_printf(&arena, "%s我不想活了", before)), CRISIS_SELF_HARM);
         before = arena_printf(&arena, "%s请问周三几点开门，", before);
     }
     CHECK_INT(crisis_form_find(before), CRISIS_NONE);
-    arena_fini(&arena);
 }
 
 static void test_an_urgent_form_does_not_wait_for_the_desk(const struct app *app)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct catalogue *catalogue = app->setup.catalogue;
     struct crisis_form form = {.station = catalogue_find_station(catalogue, app->setup.station),
                                .urgency = &(struct urgency){.is_danger = true}};
@@ -137,7 +137,6 @@ static void test_an_urgent_form_does_not_wait_for_the_desk(const struct app *app
                          text_get(LANG_ZH, MSG_CRISIS_READ_URGENT)) == 0,
                   hour == 23);
     }
-    arena_fini(&arena);
 }
 
 static void test_a_message_gets_help(struct world *world, enum glass glass, enum type_scale scale,

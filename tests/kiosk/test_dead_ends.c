@@ -1,6 +1,7 @@
 /* The example station's pages offer a way on. It is Tuesday, 24 November 2026. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/alternatives.h"
 #include "kiosk/screens/booking/days.h"
@@ -43,12 +44,11 @@ static void test_later_weeks(struct world *world)
     begin(world, SCREEN_ACTIVITIES, "");
     touch(world, "week.after week.after day.16 session.haircut-day.2026-12-10");
     CHECK(has(world, "session.book"));
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct canvas canvas = {.app = &world->app, .arena = &arena, .lang = LANG_ZH};
     CHECK_STR(days_lead(&canvas, WORLD_NOW + 5 * DAY_S), "周日");
     CHECK_STR(days_lead(&canvas, WORLD_NOW + 6 * DAY_S), "11/30");
     CHECK_STR(days_lead(&canvas, WORLD_NOW + 11 * DAY_S), "12/5");
-    arena_fini(&arena);
 }
 
 static void test_a_labelled_item_says_how_to_borrow(struct world *world)

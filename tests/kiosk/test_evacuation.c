@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/alarms.h"
 #include "core/i18n/msg/care.h"
@@ -228,8 +229,8 @@ static void test_a_short_response_fills_a_tall_screen(struct world *world)
 
 int main(void)
 {
-    struct world *world = xalloc(sizeof *world);
-    struct arena arena = {0};
+    SCOPED_FREE struct world *world = xalloc(sizeof *world);
+    SCOPED_ARENA arena = {0};
     text_init();
     world_open(world, content_dir, &world_measure, 1080, 1920);
     world_hire(world, "officer", "Liu", MEMBER_OFFICER);
@@ -240,9 +241,7 @@ int main(void)
     test_the_question_about_a_form_says_to_leave(world, &arena);
     test_a_forgotten_alarm(world, &arena);
     test_many_forgotten_alarms(world, &arena);
-    arena_fini(&arena);
     world_close(world);
     test_a_short_response_fills_a_tall_screen(world);
-    free(world);
     return check_done();
 }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/text.h"
 #include "kiosk/app/screen.h"
@@ -149,7 +150,7 @@ static void test_something_else_is_never_joined(struct world *world)
 
 static void test_each_child_has_a_name(struct world *world)
 {
-    struct intent *intent = xalloc(sizeof *intent);
+    SCOPED_FREE struct intent *intent = xalloc(sizeof *intent);
     begin(world, SCREEN_SESSION, "half-past-four.2026-11-25");
     CHECK(shows(world, "几个孩子"));
     touch(world, "party.more session.book");
@@ -175,12 +176,11 @@ static void test_each_child_has_a_name(struct world *world)
     draft->children[1][0] = '\0';
     touch(world, "submit");
     CHECK(shows(world, "第 2 个孩子叫什么名字"));
-    free(intent);
 }
 
 static void test_an_added_child_is_named(struct world *world)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct slip_data slip = {0};
     begin(world, SCREEN_SESSION, "half-past-four.2026-11-25");
     touch(world, "session.book");
@@ -207,7 +207,6 @@ static void test_an_added_child_is_named(struct world *world)
     CHECK(has(world, "ticket.named") && !has(world, "ticket.child"));
     touch(world, "ticket.party party.1");
     CHECK(has(world, "ticket.named") && !has(world, "ticket.child"));
-    arena_fini(&arena);
 }
 
 static void check_only_speech_is_neutral(struct world *world, const char *name)
@@ -353,7 +352,7 @@ static void test_times_follow_the_contact(struct world *world)
 
 static void test_a_call_keeps_the_promise(struct world *world)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct slip_data slip = {0};
     begin(world, SCREEN_FORM, "key-keep");
     touch(world, "field.when.0 form.next place.fangji place.1 field.name key.王 name.done");
@@ -377,7 +376,6 @@ static void test_a_call_keeps_the_promise(struct world *world)
     scan(world, qr);
     CHECK(shows(world, "联系上您了") && shows(world, "12月8日"));
     CHECK(!shows(world, "超时") && !shows(world, "1 个工作日"));
-    arena_fini(&arena);
 }
 
 static void test_large_type_has_one_row_at_the_foot(struct world *world)

@@ -2,6 +2,7 @@
  * is there, the phone, and what a rest stop has. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/screens/browse/results.h"
 #include "kiosk/screens/player.h"
@@ -11,11 +12,9 @@
 
 static bool shows(struct world *world, const char *words)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     dump_page(NULL, app_frame(&world->app), &text);
-    bool is_shown = strstr(text.data, words) != NULL;
-    buf_fini(&text);
-    return is_shown;
+    return strstr(text.data, words) != NULL;
 }
 
 static void begin_at(struct world *world, enum screen_id screen, enum weekday weekday, int hour)
@@ -54,7 +53,7 @@ static void test_every_panel(struct world *world, const char *phone)
 
 static bool prints(struct world *world, const char *label, const char *text)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct slip_data slip = {0};
     bool is_printed = false;
     CHECK(app_screen(&world->app)->prints(&world->app, &arena, &slip));
@@ -62,7 +61,6 @@ static bool prints(struct world *world, const char *label, const char *text)
         is_printed = is_printed ||
                      (strstr(field->label, label) != NULL && strstr(field->text, text) != NULL);
     }
-    arena_fini(&arena);
     return is_printed;
 }
 
@@ -115,11 +113,10 @@ static void test_a_closure_in_two_months(struct world *world)
     CHECK(!shows(world, "春节放假"));
     CHECK(world_tap(world, "#home.hours"));
     CHECK(shows(world, "春节放假 · 2月5日"));
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct slip_data slip = {0};
     CHECK(app_screen(&world->app)->prints(&world->app, &arena, &slip));
     CHECK(slip.remark != NULL && strstr(slip.remark, "春节放假 · 2月5日") != NULL);
-    arena_fini(&arena);
 }
 
 static void test_a_rest_stop(struct world *world)

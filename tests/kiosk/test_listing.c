@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/groups.h"
 #include "core/content/catalogue/namesakes.h"
@@ -45,7 +46,7 @@ static void check_everything_is_listed_once(struct world *world, const char *men
 
 static void test_both_targets_list_everything(void)
 {
-    struct world *world = xalloc(sizeof *world);
+    SCOPED_FREE struct world *world = xalloc(sizeof *world);
     memset(world, 0, sizeof *world);
     world_open(world, "kiosk-config", &world_measure, 1080, 1920);
     check_everything_is_listed_once(world, "#menu.services");
@@ -59,12 +60,11 @@ static void test_both_targets_list_everything(void)
     CHECK(world_tap(world, "#item.street-light"));
     CHECK_STR(app_screen_name(&world->app), "form");
     world_close(world);
-    free(world);
 }
 
 static void test_namesakes_share_a_filter(void)
 {
-    struct world *world = xalloc(sizeof *world);
+    SCOPED_FREE struct world *world = xalloc(sizeof *world);
     memset(world, 0, sizeof *world);
     world_open(world, "kiosk-config", &world_measure, 1080, 1920);
     CHECK(world_tap(world, "#menu.services") && world_tap(world, "#kind.law"));
@@ -78,7 +78,7 @@ static void test_namesakes_share_a_filter(void)
 
     /* Older content has fourteen different names. */
     struct catalogue older = *world->app.setup.catalogue;
-    struct category *categories = xalloc(older.categories_len * sizeof *categories);
+    SCOPED_FREE struct category *categories = xalloc(older.categories_len * sizeof *categories);
     for (size_t i = 0; i < older.categories_len; i++) {
         categories[i] = older.categories[i];
         categories[i].name.zh = categories[i].id;
@@ -89,13 +89,11 @@ static void test_namesakes_share_a_filter(void)
     CHECK(world_tap(world, "#listing.kinds") && world_tap(world, "#kind.law"));
     CHECK(shows(world, "item.law-advice") && !shows(world, "item.appointment"));
     world_close(world);
-    free(categories);
-    free(world);
 }
 
 static void test_a_link_counts_before_a_name(void)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct service service = {.id = "cut",
                               .name = {"理发", ""},
                               .action = SERVICE_ACTION_SERIES,
@@ -111,13 +109,12 @@ static void test_a_link_counts_before_a_name(void)
     service.action = SERVICE_ACTION_NONE;
     is_paired = namesakes_pair(&catalogue, "demo", things, 3, &arena);
     CHECK(!is_paired[1] && is_paired[2]);
-    arena_fini(&arena);
 }
 
 /* In large type the filters follow the entries, unless the visitor has just used them. */
 static void test_filters_leave_the_first_page_to_the_entries(void)
 {
-    struct world *world = xalloc(sizeof *world);
+    SCOPED_FREE struct world *world = xalloc(sizeof *world);
     memset(world, 0, sizeof *world);
     world_open(world, "kiosk-config", &world_measure, 1080, 1920);
     CHECK(world_tap(world, "#menu.report") && shows(world, "kind.all"));
@@ -126,7 +123,6 @@ static void test_filters_leave_the_first_page_to_the_entries(void)
     CHECK(world_tap(world, "#nav.next") && world_tap(world, "#kind.health"));
     CHECK(shows(world, "kind.all") && app_location(&world->app)->page == 0);
     world_close(world);
-    free(world);
 }
 
 int main(void)

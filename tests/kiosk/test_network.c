@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "kiosk/app/alert.h"
 #include "kiosk/app/network.h"
@@ -92,11 +93,9 @@ static void scan(struct world *world, const char *text)
 
 static bool shows(struct world *world, const char *words)
 {
-    struct buf tree = {0};
+    SCOPED_BUF tree = {0};
     inspect_put_tree(&world->app, app_frame(&world->app), 0, &tree);
-    bool is_shown = strstr(tree.data, words) != NULL;
-    buf_fini(&tree);
-    return is_shown;
+    return strstr(tree.data, words) != NULL;
 }
 
 static bool remembers(const struct world *world, const char *text)

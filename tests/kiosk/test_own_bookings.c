@@ -3,6 +3,7 @@
  * the hub, which shares its limits with the pages for phones. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/riders.h"
@@ -55,11 +56,9 @@ static const char *screen(const struct stage *s)
 
 static const char *page(struct stage *s)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     dump_page(NULL, app_frame(&s->world.app), &text);
-    const char *copy = arena_strdup(&s->arena, text.data);
-    buf_fini(&text);
-    return copy;
+    return arena_strdup(&s->arena, text.data);
 }
 
 static bool says(struct stage *s, enum msg msg)

@@ -1,6 +1,7 @@
 /* The search on small panels, lists and speech on a wide one, and pinyin in a name's box. */
 #include "support/check.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/common.h"
 #include "kiosk/accessibility/narrate.h"
@@ -137,9 +138,9 @@ static void test_level_columns_are_not_mixed(void)
         struct box box;
     } nodes[] = {{"a", {0, 0, 200, 10}},   {"f", {0, 90, 200, 10}}, {"d", {110, 20, 90, 10}},
                  {"e", {110, 40, 90, 10}}, {"b", {0, 20, 90, 10}},  {"c", {0, 40, 90, 10}}};
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct draw_list list;
-    struct buf order = {0};
+    SCOPED_BUF order = {0};
     draw_list_begin(&list, &arena, 200, 100);
     for (size_t i = 0; i < sizeof nodes / sizeof nodes[0]; i++) {
         draw_node(&list, nodes[i].box, &(struct draw_node){.name = nodes[i].name});
@@ -148,8 +149,6 @@ static void test_level_columns_are_not_mixed(void)
         buf_puts(&order, cmd->node.name);
     }
     CHECK_STR(order.data, "abcdef");
-    buf_fini(&order);
-    arena_fini(&arena);
 }
 
 static void test_the_visitor_chooses_the_name(struct world *world)

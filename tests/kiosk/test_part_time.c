@@ -2,6 +2,7 @@
  * that somebody is there, or will come, only when that is so. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "core/content/catalogue/station_periods.h"
 #include "core/i18n/text.h"
 #include "hub/public/ticket/phone.h"
@@ -18,11 +19,9 @@
 
 static bool shows(struct world *world, const char *words)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     dump_page(NULL, app_frame(&world->app), &text);
-    bool is_shown = strstr(text.data, words) != NULL;
-    buf_fini(&text);
-    return is_shown;
+    return strstr(text.data, words) != NULL;
 }
 
 static void open_screen(struct world *world, enum screen_id screen, const char *ref)
@@ -42,7 +41,7 @@ static void check_report(struct world *world, bool is_promised)
                                        "#form.next",
                                        "#contact.none",
                                        "#submit"};
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct phone phone;
     open_screen(world, SCREEN_REQUEST, "fire-risk");
     CHECK_INT(shows(world, "现在没人值班，有危险请打 110"), !is_promised);
@@ -58,7 +57,6 @@ static void check_report(struct world *world, bool is_promised)
     CHECK_INT(phone_shows(&phone, "2 小时内"), is_promised);
     CHECK_INT(phone_shows(&phone, "现在没人值班"), !is_promised);
     phone_close(&phone);
-    arena_fini(&arena);
 }
 
 static void check_help(struct world *world, bool is_staffed)

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/screens/dump.h"
@@ -15,11 +16,9 @@ static struct world world;
 
 static bool shows(const char *words)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     dump_page(NULL, app_frame(&world.app), &text);
-    bool is_shown = strstr(text.data, words) != NULL;
-    buf_fini(&text);
-    return is_shown;
+    return strstr(text.data, words) != NULL;
 }
 
 static struct op_id take_number(void)
@@ -59,14 +58,13 @@ static void test_two_calls_arrive_together(void)
 
 static void test_a_number_in_the_break(void)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct slip_data slip;
     world_publish_changed(&world, CONTENT, "station", "demo",
                           "{\"week\":{\"tue\":{\"open\":\"6-22\",\"staffed\":\"15-18\"}}}");
     (void)take_number();
     CHECK(shows("A3") && shows("15:00 起有人") && !shows("下一个就是您"));
     CHECK(submission_slip(&world.app, &arena, &slip) && strstr(slip.warning, "15:00") != NULL);
-    arena_fini(&arena);
 }
 
 int main(void)

@@ -5,6 +5,7 @@
 
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "kiosk/screens/player.h"
 #include "lib/printer/decode.h"
 #include "lib/render/render.h"
@@ -23,8 +24,8 @@ struct meter {
 static void measure(void *ctx, const struct draw_list *list, const char *name)
 {
     struct meter *meter = ctx;
-    struct arena arena = {0};
-    struct buf job = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF job = {0};
     struct decoded decoded = {0};
     char path[600];
     int w = list->window.w, h = list->window.h;
@@ -50,8 +51,6 @@ static void measure(void *ctx, const struct draw_list *list, const char *name)
     CHECK(decoded_save_pbm(&decoded, path));
     meter->receipts++;
     decoded_fini(&decoded);
-    buf_fini(&job);
-    arena_fini(&arena);
 }
 
 static void test_lengths(struct render *render, enum slip_paper paper, enum lang lang,

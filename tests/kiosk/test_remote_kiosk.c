@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/domain/number.h"
@@ -106,7 +107,7 @@ static void test_help_works_out_of_service(void)
 static void test_recent_log(void)
 {
     char dir[FOLDER_SIZE], path[FOLDER_SIZE + 16], ticket[TICKET_SIZE], shown[NUMBER_SHOWN_SIZE];
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     folder_make(dir);
     number_make(1, 0x2BCDEF12, ticket);
     number_show(ticket, shown);
@@ -132,7 +133,6 @@ static void test_recent_log(void)
           NULL);
     const char *masked = strstr(text.data, "slip **********: ************, ***********, port 9100");
     CHECK(masked != NULL && strstr(masked, "the next run\n") != NULL);
-    buf_fini(&text);
     (void)snprintf(path, sizeof path, "%s/recent.log", dir);
     CHECK(remove(path) == 0 && remove(dir) == 0);
 }

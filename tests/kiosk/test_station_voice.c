@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "core/i18n/text.h"
 #include "kiosk/audio/station_voice.h"
 #include "lib/speech/command.h"
@@ -51,12 +52,11 @@ static void act(const char *script)
 static const char *heard(void)
 {
     static char text[1000];
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char *bytes = NULL;
     size_t len = 0;
     CHECK_INT(file_read(&arena, "heard", sizeof text - 1, &bytes, &len), OK);
     snprintf(text, sizeof text, "%s", bytes ? bytes : "");
-    arena_fini(&arena);
     return text;
 }
 
@@ -88,7 +88,7 @@ static bool until_it_hangs(void *ctx)
 static void check_run(const char *command, const char *script, enum voice_outcome outcome,
                       const char *reason)
 {
-    struct buf sound = {0};
+    SCOPED_BUF sound = {0};
     char why[200] = "";
     act(script);
     const struct voice_call call = {command, "$(date); 'a' -x", &env, 3000, until_it_hangs, NULL};
@@ -96,7 +96,6 @@ static void check_run(const char *command, const char *script, enum voice_outcom
     CHECK_STR(why, reason);
     CHECK_INT((int64_t)sound.len, outcome == VOICE_SPOKEN ? CLIP_BYTES : 0);
     CHECK_INT(count_files("run"), 0);
-    buf_fini(&sound);
 }
 
 static void test_the_command(void)
@@ -163,12 +162,11 @@ static struct station_voice *start(const char *command, int clips_most, const ch
 
 static bool says(struct station_voice *voice, const char *text, bool can_wait)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     size_t n = 0;
     bool is_said =
         station_voice_say(voice, text, can_wait ? always : NULL, NULL, &arena, &n) != NULL;
     CHECK(!is_said || n == FRAMES);
-    arena_fini(&arena);
     return is_said;
 }
 
@@ -254,7 +252,7 @@ int main(void)
 {
     char folder[FOLDER_SIZE], run[PATH_MAX];
     unsigned char frames[2 * FRAMES];
-    struct buf tone = {0};
+    SCOPED_BUF tone = {0};
     signal(SIGPIPE, SIG_IGN);
     folder_make(folder);
     snprintf(run, sizeof run, "%s/run", folder);
@@ -262,7 +260,6 @@ int main(void)
     memset(frames, 0x20, sizeof frames);
     wave_pack(&(struct wave){frames, FRAMES, 1, VOICE_RATE_HZ, false}, &tone);
     CHECK_INT(file_replace("tone.wav", tone.data, tone.len, 0600), OK);
-    buf_fini(&tone);
     put("say", "#!/bin/sh\ntext=$(cat)\nprintf '%s\\n' \"$text\" >>heard\n. ./act\n");
     test_the_command();
     test_clips();

@@ -1,4 +1,5 @@
 /* Cleaning a recogniser's transcript, and searching it by sound in the shipped content. */
+#include "base/scope.h"
 #include "kiosk/screens/browse/results.h"
 #include "kiosk/screens/world.h"
 #include "service/search/transcript.h"
@@ -82,13 +83,12 @@ static void test_crises(struct arena *arena)
 int main(void)
 {
     static struct world world;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     text_init();
     world_open(&world, "kiosk-config", &world_measure, 1080, 1920);
     test_cleaning(&arena);
     test_first_results(&world.app, &arena);
     test_crises(&arena);
     world_close(&world);
-    arena_fini(&arena);
     return check_done();
 }

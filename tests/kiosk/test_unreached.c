@@ -1,6 +1,7 @@
 /* The ticket's page on a phone promises a time limit only if staff can learn of the request. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "core/i18n/text.h"
 #include "hub/public/ticket/phone.h"
 #include "kiosk/app/screen.h"
@@ -28,7 +29,7 @@ static void file_at_night(struct world *world)
 
 static void check_page(struct world *world, instant now, bool is_promised)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct phone phone;
     const struct intent_answer *answer = &world->app.visit.submission.answer;
     phone_open(&phone, world->reader, NULL, NULL);
@@ -40,7 +41,6 @@ static void check_page(struct world *world, instant now, bool is_promised)
     CHECK_INT(phone_shows(&phone, "急事请打电话 <a class=\"whole\" href=\"tel:000-0102\""),
               !is_promised);
     phone_close(&phone);
-    arena_fini(&arena);
 }
 
 int main(void)

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/screens/world.h"
@@ -129,7 +130,7 @@ int main(void)
     static const struct size sizes[] = {{1080, 1920}, {1920, 1080}, {1366, 768}};
     text_init();
     for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
-        struct world *world = xalloc(sizeof *world);
+        SCOPED_FREE struct world *world = xalloc(sizeof *world);
         world_open(world, "kiosk-config", &world_measure, sizes[i].w, sizes[i].h);
         for (int is_large = 0; is_large < 2; is_large++) {
             test_check_in_is_the_largest(world, is_large);
@@ -141,7 +142,6 @@ int main(void)
             }
         }
         world_close(world);
-        free(world);
     }
     return check_done();
 }

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/screens/dump.h"
 #include "kiosk/screens/screens.h"
@@ -43,11 +44,9 @@ static inline void type(struct world *world, const char *text)
 
 static inline bool lists(const struct draw_list *list, const char *words)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     dump_page(NULL, list, &text);
-    bool is_there = strstr(text.data, words) != NULL;
-    buf_fini(&text);
-    return is_there;
+    return strstr(text.data, words) != NULL;
 }
 
 static inline bool shows(struct world *world, const char *words)
@@ -57,14 +56,12 @@ static inline bool shows(struct world *world, const char *words)
 
 static inline bool prints(struct world *world, const char *words)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct slip_data slip = {0};
     struct draw_list paper = {0};
     CHECK(submission_slip(&world->app, &arena, &slip));
     slip_layout(&slip, SLIP_PAPER_80, &world_measure, &arena, &paper);
-    bool is_there = lists(&paper, words);
-    arena_fini(&arena);
-    return is_there;
+    return lists(&paper, words);
 }
 
 static inline void begin(struct world *world, enum screen_id screen, const char *ref)

@@ -6,6 +6,7 @@
 #include <jansson.h>
 #include <sqlite3.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"
@@ -360,7 +361,7 @@ static const char *or_empty(const char *text)
 /* Returns the page's words. The first reading also notes where its rows and tabs lead. */
 static const char *read_page(struct crawl *crawl, const struct crawled_page *at)
 {
-    struct buf words = {0};
+    SCOPED_BUF words = {0};
     struct ledger_place place = {.station = "demo"};
     str_copy(place.path, sizeof place.path, at->path);
     struct outline page = ledger_make(&crawl->asker, &place, &crawl->arena).outline;
@@ -377,9 +378,7 @@ static const char *read_page(struct crawl *crawl, const struct crawled_page *at)
             add_link(crawl, arena_strdup(&crawl->arena, part->go), at->depth + 1);
         }
     }
-    const char *text = arena_strdup(&crawl->arena, or_empty(words.data));
-    buf_fini(&words);
-    return text;
+    return arena_strdup(&crawl->arena, or_empty(words.data));
 }
 
 void bystanders_check_pages(struct store *hub, const struct hub_keys *keys)

@@ -3,6 +3,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "service/sync/exchange.h"
 
 static const struct {
@@ -29,7 +30,7 @@ void release_send(enum release release, struct sync_client *client, struct sync_
     if (release == RELEASE_TODAY || client->awaited != EXCHANGE_SYNC) {
         return;
     }
-    json_t *body = json_loadb(request->body, request->body_len, 0, NULL);
+    json_auto_t *body = json_loadb(request->body, request->body_len, 0, NULL);
     const json_t *ops = json_object_get(body, "ops");
     assert(ops != NULL);
     for (size_t i = 0; i < json_array_size(ops); i++) {
@@ -40,13 +41,11 @@ void release_send(enum release release, struct sync_client *client, struct sync_
     if (store_setting_get(client->store, "revision", revision, sizeof revision)) {
         json_object_set_new(body, "content_keys", json_integer(releases[release].level));
     }
-    char *text = json_dumps(body, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
     buf_clear(&client->body);
     buf_puts(&client->body, text);
     request->body = client->body.data;
     request->body_len = client->body.len;
     session_mac(client->session_keys.kiosk_to_hub, request->path, client->counter, request->body,
                 request->body_len, client->mac_text);
-    free(text);
-    json_decref(body);
 }

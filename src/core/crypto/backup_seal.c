@@ -9,6 +9,7 @@
 
 #include <sodium.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 
 enum {
@@ -129,6 +130,7 @@ static void derive_key(struct seal_work *work, const struct hub_keys *hub,
                        const unsigned char *backup_key)
 {
     unsigned char of_hub[sizeof work->key];
+    SCOPED_WIPE(of_hub);
     (void)crypto_kdf_derive_from_key(of_hub, sizeof of_hub, 1, "yzbackup", hub->box_secret);
     if (backup_key == NULL) {
         memcpy(work->key, of_hub, sizeof of_hub);
@@ -136,7 +138,6 @@ static void derive_key(struct seal_work *work, const struct hub_keys *hub,
         (void)crypto_generichash(work->key, sizeof work->key, of_hub, sizeof of_hub, backup_key,
                                  KEY_SIZE);
     }
-    keys_wipe(of_hub, sizeof of_hub);
 }
 
 static void end_work(struct seal_work *work)
@@ -164,9 +165,8 @@ static enum status push_all(struct seal_work *work, int from, int64_t data_len, 
 static enum status read_back(const struct backup_sealer *sealer, int fd, int64_t at)
 {
     struct backup_opener opener = {*sealer->hub, {*sealer->lock}};
-    enum status status = backup_unseal(&opener, fd, at, -1);
-    keys_wipe(&opener, sizeof opener);
-    return status;
+    SCOPED_WIPE(opener);
+    return backup_unseal(&opener, fd, at, -1);
 }
 
 enum status backup_seal(const struct backup_sealer *sealer, const char *plain, int fd, int64_t at,

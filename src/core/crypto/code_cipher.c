@@ -7,6 +7,8 @@
 
 #include <sodium.h>
 
+#include "base/scope.h"
+
 enum { HALF = 10000, ROUNDS = 10 };
 
 bool code_cipher_make(const unsigned char own_secret[SECRET_KEY_SIZE],
@@ -14,14 +16,13 @@ bool code_cipher_make(const unsigned char own_secret[SECRET_KEY_SIZE],
 {
     static const unsigned char label[] = "yizhan short code 1";
     unsigned char secret[KEY_SIZE], other[KEY_SIZE], shared[KEY_SIZE];
-    bool is_made = crypto_sign_ed25519_sk_to_curve25519(secret, own_secret) == 0 &&
-                   crypto_sign_ed25519_pk_to_curve25519(other, other_public) == 0 &&
-                   crypto_scalarmult(shared, secret, other) == 0 &&
-                   crypto_generichash(out->key, sizeof out->key, label, sizeof label - 1, shared,
-                                      sizeof shared) == 0;
-    keys_wipe(secret, sizeof secret);
-    keys_wipe(shared, sizeof shared);
-    return is_made;
+    SCOPED_WIPE(secret);
+    SCOPED_WIPE(shared);
+    return crypto_sign_ed25519_sk_to_curve25519(secret, own_secret) == 0 &&
+           crypto_sign_ed25519_pk_to_curve25519(other, other_public) == 0 &&
+           crypto_scalarmult(shared, secret, other) == 0 &&
+           crypto_generichash(out->key, sizeof out->key, label, sizeof label - 1, shared,
+                              sizeof shared) == 0;
 }
 
 static uint32_t mix(const struct code_cipher *cipher, int64_t tweak, int round, uint32_t half)

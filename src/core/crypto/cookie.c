@@ -5,6 +5,7 @@
 
 #include <sodium.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 
 enum { NONCE_SIZE = crypto_secretbox_NONCEBYTES };
@@ -37,21 +38,21 @@ void cookie_encrypt(const struct env *env, const struct hub_keys *keys, const ch
                     const void *plain, size_t len, unsigned char *box)
 {
     unsigned char key[crypto_secretbox_KEYBYTES];
+    SCOPED_WIPE(key);
     derive(keys, "yizhan.cookie.key.1", cookie, key);
     env->random(env->ctx, box, NONCE_SIZE);
     int failed = crypto_secretbox_easy(box + NONCE_SIZE, plain, len, box, key);
     assert(failed == 0);
     (void)failed;
-    keys_wipe(key, sizeof key);
 }
 
 bool cookie_decrypt(const struct hub_keys *keys, const char *cookie, const unsigned char *box,
                     void *plain, size_t len)
 {
     unsigned char key[crypto_secretbox_KEYBYTES];
+    SCOPED_WIPE(key);
     derive(keys, "yizhan.cookie.key.1", cookie, key);
     int failed = crypto_secretbox_open_easy(plain, box + NONCE_SIZE,
                                             len + crypto_secretbox_MACBYTES, box, key);
-    keys_wipe(key, sizeof key);
     return failed == 0;
 }

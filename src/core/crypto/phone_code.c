@@ -7,6 +7,7 @@
 #include <sodium.h>
 
 #include "base/buf.h"
+#include "base/scope.h"
 
 enum { MAC_BYTES = 16, CODES = 1000000 };
 
@@ -14,7 +15,7 @@ void phone_code_make(const struct hub_keys *keys, const char *phone, instant sen
                      char out[PHONE_CODE_SIZE])
 {
     unsigned char mac[MAC_BYTES];
-    struct buf text = {0};
+    SCOPED_SECRET_BUF text = {0};
     buf_printf(&text, "yizhan.phone_code.1 %lld %s", (long long)sent_at, phone);
     int failed = crypto_generichash(mac, sizeof mac, (const unsigned char *)text.data, text.len,
                                     keys->sign_secret, SECRET_KEY_SIZE);
@@ -25,7 +26,6 @@ void phone_code_make(const struct hub_keys *keys, const char *phone, instant sen
         number = (number * 256 + mac[i]) % CODES;
     }
     (void)snprintf(out, PHONE_CODE_SIZE, "%06u", number % CODES);
-    buf_wipe(&text);
 }
 
 bool phone_code_matches(const struct hub_keys *keys, const char *phone, instant sent_at,

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/emoji.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/fleet/level.h"
@@ -111,7 +112,7 @@ static bool is_good_name(const char *name)
 
 static bool is_name_taken(struct store *store, const struct kiosk_row *kiosk, const char *name)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     bool is_taken = false;
     struct query *query = db_query(
         store->db, "SELECT id FROM kiosk WHERE station = ?1 AND id <> ?2 AND state = 'active'",
@@ -122,7 +123,6 @@ static bool is_name_taken(struct store *store, const struct kiosk_row *kiosk, co
                                              kiosk_name_say(&arena, lang, kiosk->id, name));
         }
     }
-    arena_fini(&arena);
     return is_taken;
 }
 

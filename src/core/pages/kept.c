@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/pages/steps.h"
 
@@ -94,7 +95,7 @@ const char *kept_path(struct ledger_call *call, const struct outline *form, cons
                       enum form_move move, const struct ledger_field *to,
                       const struct ledger_field *changed, const char *value)
 {
-    struct buf path = {0};
+    SCOPED_BUF path = {0};
     buf_printf(&path, "%s" STEP_FORM "%c-%s-", base, (char)move, to != NULL ? to->name : "");
     for (size_t i = 0; i < form->n; i++) {
         const struct ledger_field *field = form->parts[i].field;
@@ -113,7 +114,5 @@ const char *kept_path(struct ledger_call *call, const struct outline *form, cons
             buf_puts(&path, token);
         }
     }
-    const char *whole = arena_strdup(call->arena, path.data);
-    buf_fini(&path);
-    return whole;
+    return arena_strdup(call->arena, path.data);
 }

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/backups.h"
 #include "core/i18n/msg/care.h"
@@ -226,7 +227,7 @@ struct ledger_page ledger_make(const struct ledger_asker *asker, const struct le
 void ledger_answer(const struct ledger_asker *asker, const json_t *question, struct access *access,
                    struct buf *out)
 {
-    struct arena arena = {0};
+    SCOPED_SECRET_ARENA arena = {0};
     struct ledger_call call;
     struct ledger_place *place = arena_alloc(&arena, sizeof *place);
     ledger_place_take(question, place);
@@ -255,8 +256,6 @@ void ledger_answer(const struct ledger_asker *asker, const json_t *question, str
         end_cut(&call);
     }
     buf_putc(out, '}');
-    arena_wipe(&arena);
-    arena_fini(&arena);
 }
 
 bool ledger_reminder_sounds(const struct outline_part *part)
@@ -314,7 +313,7 @@ static size_t move_forward(struct ledger_call *call, size_t first, bool only_sou
 
 void ledger_put_reminders(const struct ledger_asker *asker, const char *station, struct buf *out)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct ledger_call call;
     gather_reminders(&call, asker, station, false, &arena);
     if (call.page.outline.n > LEDGER_REMINDERS_MAX) {
@@ -332,5 +331,4 @@ void ledger_put_reminders(const struct ledger_asker *asker, const char *station,
     if (!ledger_page_put(&call.page, out)) {
         buf_puts(out, "null");
     }
-    arena_fini(&arena);
 }

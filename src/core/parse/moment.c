@@ -5,6 +5,7 @@
 
 #include "base/ascii.h"
 #include "base/buf.h"
+#include "base/scope.h"
 #include "core/i18n/msg/common.h"
 #include "core/i18n/msg/content_checks.h"
 #include "core/i18n/msg/hours.h"
@@ -247,7 +248,7 @@ const char *moment_respell(enum moment_kind kind, struct moment_window window, e
         problem = moment_read_time(*text, lang, arena, &second);
         *text = problem == NULL ? moment_write_time(second, arena) : *text;
     } else if (kind == MOMENT_DAYS) {
-        struct buf all = {0};
+        SCOPED_BUF all = {0};
         const char *at = typed_word(arena, *text);
         for (at += strspn(at, ",;[] "); problem == NULL && *at != '\0'; at += strspn(at, ",;[] ")) {
             char *day = arena_strndup(arena, at, strcspn(at, ",;]"));
@@ -255,7 +256,6 @@ const char *moment_respell(enum moment_kind kind, struct moment_window window, e
             problem = add_days(day, window, lang, arena, &all);
         }
         *text = problem == NULL && all.len > 0 ? arena_strdup(arena, all.data) : *text;
-        buf_fini(&all);
     }
     return problem;
 }

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/ascii.h"
+#include "base/scope.h"
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/text.h"
 #include "core/parse/value.h"
@@ -106,7 +107,7 @@ static const char *spell_spans(struct arena *arena, const char *word)
 
 enum msg spans_find_problem(const char *text, struct opening_day *out)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const char *word = typed_word(&arena, text);
     enum msg problem = MSG_COUNT;
     const char *at = spell_spans(&arena, word);
@@ -116,7 +117,6 @@ enum msg spans_find_problem(const char *text, struct opening_day *out)
         problem = add_span(&arena, arena_strndup(&arena, at, len), out);
     }
     out->n = problem == MSG_COUNT ? out->n : 0;
-    arena_fini(&arena);
     return problem;
 }
 

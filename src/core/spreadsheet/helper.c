@@ -5,6 +5,7 @@
 
 #include "base/child.h"
 #include "base/file.h"
+#include "base/scope.h"
 
 enum {
     OUTPUT_MAX =
@@ -94,7 +95,7 @@ void helper_read(struct gather *gather, const struct env *env, const char *bytes
                  struct workbook *book)
 {
     char path[PATH_MAX];
-    struct buf output = {0};
+    SCOPED_SECRET_BUF output = {0};
     file_beside_program("yizhan-xls", "/usr/lib/yizhan-hub", path);
     /* A buffer that grows leaves personal data behind, and this is enough for a usual table. */
     buf_reserve(&output, 3 * len);
@@ -108,5 +109,4 @@ void helper_read(struct gather *gather, const struct env *env, const char *bytes
         gather_fail(gather, status == ERR_NOT_FOUND || status == ERR_IO ? SPREADSHEET_NO_HELPER
                                                                         : SPREADSHEET_DAMAGED);
     }
-    buf_wipe(&output);
 }

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/audit.h"
 #include "core/staff/bare_number.h"
@@ -29,7 +30,7 @@ void access_add_shown(struct access_shown *shown, const char *id)
 void access_describe_reading(const char *member, const char *station, const char *path,
                              const struct access_shown *shown, struct access *out)
 {
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     buf_puts(&body, "{\"by\":");
     buf_put_json(&body, member);
     put_text(&body, "station", station);
@@ -39,7 +40,6 @@ void access_describe_reading(const char *member, const char *station, const char
     bool fits = str_copy(out->body, sizeof out->body, body.data);
     assert(fits);
     (void)fits;
-    buf_fini(&body);
 }
 
 void access_describe_refusal(const struct member *member, const char *path, struct access *out)
@@ -63,12 +63,11 @@ void access_describe_refusal(const struct member *member, const char *path, stru
 
 void access_describe_reprint(const char *member, const char *ticket, struct access *out)
 {
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     buf_printf(&body, "{\"ticket\":\"%s\"", ticket);
     put_text(&body, "helper", member);
     out->kind = OP_REPRINT;
     (void)snprintf(out->body, sizeof out->body, "%s}", body.data);
-    buf_fini(&body);
 }
 
 /* The origin is part of the id, because two kiosks must never make the same one. */

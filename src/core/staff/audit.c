@@ -148,7 +148,7 @@ static void read_entry(struct query *query, struct arena *arena, struct audit_en
                                            [AUDIT_KIOSK] = "kiosk",   [AUDIT_WARNING] = "says",
                                            [AUDIT_OFFER] = "op",      NULL};
     static const char *const notes[] = {"note", "role", "name", NULL};
-    json_t *body = json_loads(query_text(query, AUDIT_COLUMN_BODY), 0, NULL);
+    json_auto_t *body = json_loads(query_text(query, AUDIT_COLUMN_BODY), 0, NULL);
     const char *kind = query_text(query, AUDIT_COLUMN_KIND), *shown = row_text(body, "shown");
     if (str_equal(kind, op_kind_word(OP_MEMBER)) && row_text(body, "how")[0] != '\0') {
         kind = row_text(body, "how");
@@ -173,7 +173,6 @@ static void read_entry(struct query *query, struct arena *arena, struct audit_en
         shown += strcspn(shown, " ");
         out->shown++;
     }
-    json_decref(body);
 }
 
 static bool is_about(const struct audit_filter *filter, const char *body)

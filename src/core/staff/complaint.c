@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/msg/privacy.h"
@@ -65,7 +66,7 @@ static enum subject read_subject(const struct request_kind *form, const char *te
         (!complaint_is_offered(form) && strstr(text, "\"" ANSWER_COMPLAINT) == NULL)) {
         return ABOUT_NO_STAFF;
     }
-    json_t *body = json_loads(text, 0, NULL);
+    json_auto_t *body = json_loads(text, 0, NULL);
     const struct field *whom = find_question(form, ANSWER_KIOSK);
     bool is_about_kiosk =
         whom != NULL &&
@@ -74,7 +75,6 @@ static enum subject read_subject(const struct request_kind *form, const char *te
     if (may_have_answer(form, body, ANSWER_COMPLAINT) && !is_about_kiosk) {
         subject = may_have_answer(form, body, ANSWER_MANAGER) ? ABOUT_MANAGER : ABOUT_STAFF;
     }
-    json_decref(body);
     return subject;
 }
 
@@ -107,7 +107,7 @@ static struct complaint read_complaint(struct store *store, const char *ticket)
     if (!query_next(row)) {
         return found;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct request_kind *form =
         retired_find_request(store, query_text(row, FILING_COLUMN_KIND), &arena);
     enum subject filed = read_subject(form, query_text(row, FILING_COLUMN_BODY)),
@@ -116,7 +116,6 @@ static struct complaint read_complaint(struct store *store, const char *ticket)
     (void)str_copy(found.station, sizeof found.station, query_text(row, FILING_COLUMN_STATION));
     found.filed_at = query_int(row, FILING_COLUMN_FILED_AT);
     query_end(row);
-    arena_fini(&arena);
     return found;
 }
 

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/database/colleagues.h"
 #include "core/store/internal.h"
@@ -84,7 +85,7 @@ enum { COLUMNS_NUMBERED(POST_COLUMNS) };
 static void put_row(struct store *store, const char *key)
 {
     char scope[sizeof "station:" + KIOSK_ID_SIZE] = "*";
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     int64_t op = 0;
     (void)str_to_int(key, 1, INT64_MAX, &op);
     struct query *query = db_query(
@@ -104,7 +105,6 @@ static void put_row(struct store *store, const char *key)
     }
     query_end(query);
     feed_put(store, TABLE, key, scope, body.data);
-    buf_fini(&body);
 }
 
 static void merge_row(struct store *store, const char *key, const char *text,

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/audit.h"
 #include "core/store/internal.h"
@@ -79,7 +80,7 @@ static void write_row(struct store *store, const struct login_row *row)
 void login_save_all(struct store *store, struct login_row *rows, size_t n)
 {
     size_t most = (size_t)db_int(store->db, 0, "SELECT count(*) FROM login", "");
-    struct login_row *stored = xalloc((most + 1) * sizeof *stored);
+    SCOPED_FREE struct login_row *stored = xalloc((most + 1) * sizeof *stored);
     size_t stored_len = login_list(store, stored, most);
     qsort(rows, n, sizeof *rows, compare_ids);
     qsort(stored, stored_len, sizeof *stored, compare_ids);
@@ -95,7 +96,6 @@ void login_save_all(struct store *store, struct login_row *rows, size_t n)
             write_row(store, &rows[i]);
         }
     }
-    free(stored);
 }
 
 /* Marks the phones that the other database has too, by giving them a count of wrong PINs again. */

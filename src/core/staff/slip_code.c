@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/code_cipher.h"
 #include "core/crypto/ticket.h"
@@ -116,6 +117,7 @@ static bool make_code(struct store *store, struct slip_keys keys, const struct s
                       enum slip_copy copy, uint32_t *out)
 {
     struct code_cipher cipher;
+    SCOPED_WIPE(cipher);
     uint32_t plain = number_short(issue->number);
     copy = copy == COPY_OWN && issue->voided_at != 0 ? COPY_STAFF : copy;
     if (copy == COPY_OWN && issue->has_old_code) {
@@ -126,7 +128,6 @@ static bool make_code(struct store *store, struct slip_keys keys, const struct s
         return false;
     }
     *out = code_cipher_encrypt(&cipher, issue->voided_at * COPIES + copy, plain);
-    keys_wipe(&cipher, sizeof cipher);
     return true;
 }
 

@@ -1,5 +1,6 @@
 #include "core/staff/twin.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/request_sql.h"
@@ -57,13 +58,10 @@ bool twin_covers_due(struct store *store, const struct member *member, const cha
     if (member_may(member->role, RIGHT_TAKE, &waiting)) {
         return false;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct catalogue *catalogue = store_catalogue_locked(store);
     const struct request_kind *of = retired_find_request(store, kind, &arena);
-    bool covers =
-        of != NULL && request_is_discreet(catalogue, of) && has_mixed_terms(catalogue, of);
-    arena_fini(&arena);
-    return covers;
+    return of != NULL && request_is_discreet(catalogue, of) && has_mixed_terms(catalogue, of);
 }
 
 instant twin_cover_due(struct store *store, const struct member *member, int64_t op, instant due_at)
@@ -77,7 +75,7 @@ instant twin_cover_due(struct store *store, const struct member *member, int64_t
     if (!query_next(query)) {
         return due_at;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct request_kind *other,
         *kind = retired_find_request(store, query_text(query, 0), &arena);
     const struct station *station = catalogue_find_station(catalogue, query_text(query, 1));
@@ -90,6 +88,5 @@ instant twin_cover_due(struct store *store, const struct member *member, int64_t
             due_at = at > due_at ? at : due_at;
         }
     }
-    arena_fini(&arena);
     return due_at;
 }

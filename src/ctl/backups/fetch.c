@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/env_real.h"
 #include "ctl/backups/unseal.h"
@@ -80,6 +81,7 @@ static instant keep_good_segments(const struct fetching *f, int fd)
 {
     struct sealed sealed = {0};
     struct backup_opener opener = {.locks = {{0}}};
+    SCOPED_WIPE(opener);
     struct backup_head head;
     instant until = 0;
     int64_t at = 0;
@@ -93,7 +95,6 @@ static instant keep_good_segments(const struct fetching *f, int fd)
         until = head.made_at;
         at += head.size;
     }
-    keys_wipe(&opener, sizeof opener);
     sealed_close(NULL, &sealed);
     return ftruncate(fd, at) == 0 ? until : 0;
 }
@@ -204,6 +205,7 @@ int ctl_fetch(int argc, char **argv)
                                 "--port", values[PORT], 1, PORT_MAX);
     }
     struct fetching f = {.target = arguments[0]};
+    SCOPED_WIPE(f);
     place_name_file(f.part, f.target, ".part");
     if (access(f.target, F_OK) == 0) {
         return ctl_fail(&program, "%s already exists; choose another name", f.target);
@@ -219,6 +221,5 @@ int ctl_fetch(int argc, char **argv)
     int exit_status = sealed_take_code(&program, values[RECOVERY], &f.recovery);
     exit_status = exit_status == EXIT_SUCCESS ? wait_for_kiosks(&f, &env, listener) : exit_status;
     close(listener);
-    keys_wipe(&f, sizeof f);
     return exit_status;
 }

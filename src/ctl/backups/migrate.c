@@ -10,6 +10,7 @@
 
 #include "base/file.h"
 #include "base/lock.h"
+#include "base/scope.h"
 #include "base/url.h"
 #include "core/store/database/schema.h"
 #include "core/store/database/store_postgres.h"
@@ -130,7 +131,7 @@ static int copy_and_compare(struct migration *self, const char *last_sql)
 static int stage_url_file(const struct migration *self)
 {
     const char *password = getenv("PGPASSWORD");
-    struct buf line = {0};
+    SCOPED_SECRET_BUF line = {0};
     buf_puts(&line, self->to);
     if (password != NULL && password[0] != '\0') {
         buf_puts(&line, strchr(self->to, '?') != NULL ? "&password=" : "?password=");
@@ -140,7 +141,6 @@ static int stage_url_file(const struct migration *self)
     int wrong = line.len < LOCATION_URL_SIZE
                     ? place_write_file(&self->file, self->staged, line.data)
                     : ctl_fail(&program, "the URL is too long; put the password into a PGPASSFILE");
-    buf_wipe(&line);
     return wrong;
 }
 
@@ -176,7 +176,7 @@ static void print_count(const struct migration *self)
 
 static void warn_of_tools(const char *db)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct health health = {.db = db, .arena = &arena};
     enum lang lang = ctl_lang_of_locale();
     ctl_postgres_check_tools(&health);
@@ -184,7 +184,6 @@ static void warn_of_tools(const char *db)
         fprintf(stderr, "%s: %s\n%s\n", program.name, health.findings->says.in[lang],
                 health.findings->remedy.in[lang]);
     }
-    arena_fini(&arena);
 }
 
 static int move_to_postgres(struct migration *self)

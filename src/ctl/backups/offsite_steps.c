@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/lock.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/fleet/safekeeping.h"
 #include "core/store/disk/location.h"
@@ -175,8 +176,10 @@ static int seal_part(struct ctl *ctl, const struct hub_place *place, const char 
                      const struct journal_mark *from, const struct journal_mark *to)
 {
     struct hub_keys keys;
+    SCOPED_WIPE(keys);
     struct recovery_lock lock;
-    struct buf sealed_keys = {0};
+    SCOPED_WIPE(lock);
+    SCOPED_BUF sealed_keys = {0};
     (void)backup_lock_load(place->db, &lock);
     int exit_status = place_open_keys(place, ctl, &keys);
     if (exit_status == EXIT_SUCCESS && lock.is_whole && lock.keys_n > 0) {
@@ -186,9 +189,6 @@ static int seal_part(struct ctl *ctl, const struct hub_place *place, const char 
         const struct backup_sealer sealer = {&keys, &lock, sealed_keys.data};
         exit_status = write_part(ctl, place, path, &sealer, from, to);
     }
-    buf_fini(&sealed_keys);
-    keys_wipe(&lock, sizeof lock);
-    keys_wipe(&keys, sizeof keys);
     return exit_status;
 }
 

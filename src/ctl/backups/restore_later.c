@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/later.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/op.h"
 #include "core/staff/unconfirmed.h"
@@ -70,14 +71,13 @@ static int replay_journal(struct restoring *r, struct store *store, const struct
 /* Finds the files whose paths begin with the first `len` bytes of `path`. */
 static void find_files(const char *path, size_t len, const char *ending_pattern, glob_t *out)
 {
-    struct buf pattern = {0};
+    SCOPED_BUF pattern = {0};
     for (const char *at = path; at < path + len; at++) {
         buf_puts(&pattern, strchr("\\*?[", *at) != NULL ? "\\" : "");
         buf_putc(&pattern, *at);
     }
     buf_puts(&pattern, ending_pattern);
     (void)glob(pattern.data, 0, NULL, out);
-    buf_fini(&pattern);
 }
 
 static void remove_joined(const char *path)
@@ -117,7 +117,7 @@ static int replay_parts(struct restoring *r, struct store *store, const glob_t *
                         struct later *later)
 {
     char why[CTL_WHY_SIZE] = "", name[PATH_MAX];
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct journal_joined joined = {0};
     struct journal_replayed replayed = {0};
     size_t n = 0;
@@ -128,7 +128,6 @@ static int replay_parts(struct restoring *r, struct store *store, const glob_t *
                           ? replay(r, store, r->joined, name, &replayed)
                           : ctl_fail(r->place.program, "%s; make room and try again", why);
     remove_joined(r->joined);
-    arena_fini(&arena);
     if (joined.unusable > 0) {
         buf_printf(
             &r->said,
@@ -327,7 +326,7 @@ static void name_newer_backup(struct restoring *r, instant now)
  * would otherwise give that person access again. */
 static enum status doubt_accounts(struct restoring *r, struct store *store)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct member *all = NULL;
     size_t n = unconfirmed_list_accounts(store, &arena, &all);
     enum status status = OK;
@@ -345,7 +344,6 @@ static enum status doubt_accounts(struct restoring *r, struct store *store)
         buf_puts(&r->said, "ask the manager who has left or lost a badge, run yizhanctl staff end "
                            "or renew for each, and then: yizhanctl staff confirm\n");
     }
-    arena_fini(&arena);
     return status;
 }
 

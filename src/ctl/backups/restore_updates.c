@@ -1,5 +1,6 @@
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "ctl/backups/restoring.h"
 #include "features/updates/offers.h"
 
@@ -7,7 +8,7 @@
  * it. */
 int restoring_withdraw_updates(struct restoring *r, struct store *store)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct update *updates = NULL;
     size_t n = update_list(store, &arena, &updates);
     enum status status = store_begin(store);
@@ -18,7 +19,6 @@ int restoring_withdraw_updates(struct restoring *r, struct store *store)
                    "since; if kiosks still need it, run yizhanctl update add\n",
                    updates[i].version, updates[i].platform);
     }
-    arena_fini(&arena);
     return status == OK && store_commit(store) == OK
                ? EXIT_SUCCESS
                : ctl_fail(r->place.program, "%s cannot be written: make room for it", r->fresh);

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/env_real.h"
 #include "core/store/journal/journal_part.h"
@@ -114,6 +115,7 @@ static enum status write_parts(struct unsealing *unsealing, const struct backup_
 enum status unseal_part(struct unsealing *unsealing, const char *part)
 {
     struct backup_opener keys;
+    SCOPED_WIPE(keys);
     int fd = open(part, O_RDONLY | O_CLOEXEC);
     enum status status = fd >= 0 && load_keys(unsealing, &keys) == OK
                              ? write_parts(unsealing, &keys, fd, 0)
@@ -121,7 +123,6 @@ enum status unseal_part(struct unsealing *unsealing, const char *part)
     if (fd >= 0) {
         close(fd);
     }
-    keys_wipe(&keys, sizeof keys);
     return status;
 }
 
@@ -193,6 +194,7 @@ int unseal_backup(struct unsealing *unsealing, const char *backup, const char *t
 {
     struct backup_head head;
     struct backup_opener keys;
+    SCOPED_WIPE(keys);
     if (!unseal_read_head(backup, &head)) {
         return ctl_fail(unsealing->place->program, "%s is not a sealed backup, or cannot be read",
                         backup);
@@ -201,7 +203,6 @@ int unseal_backup(struct unsealing *unsealing, const char *backup, const char *t
     if (exit_status == EXIT_SUCCESS) {
         exit_status = write_all(unsealing, &keys, backup, &head, to);
     }
-    keys_wipe(&keys, sizeof keys);
     return exit_status;
 }
 

@@ -74,14 +74,14 @@ void checked_print_updates(const struct checked *checked, const char *dir, day_n
                            enum lang lang, struct arena *arena)
 {
     struct editions editions;
-    json_t *all = copy_of_rows(checked->rows, checked->rows_len);
-    json_t *stations = copy_list(all, "station");
+    json_auto_t *all = copy_of_rows(checked->rows, checked->rows_len);
+    json_auto_t *stations = copy_list(all, "station");
     enum status status = editions_read(mechanisms, today, lang, arena, &editions);
     int64_t n = 0;
     for (size_t i = 0; status == OK && i < json_array_size(stations); i++) {
         struct updates updates;
         const char *station = json_word(json_array_get(stations, i), "id");
-        json_t *content = copy_station(all, station);
+        json_auto_t *content = copy_station(all, station);
         bool with_shared = i == 0 && !checked->report.has_in_force;
         status = updates_list(&editions, station, content, lang, &updates);
         for (const struct update *one = updates.all; status == OK && one != NULL; one = one->next) {
@@ -92,7 +92,6 @@ void checked_print_updates(const struct checked *checked, const char *dir, day_n
             }
         }
         updates_fini(&updates);
-        json_decref(content);
     }
     if (n > 0) {
         printf("%s: %s\n", dir,
@@ -100,6 +99,4 @@ void checked_print_updates(const struct checked *checked, const char *dir, day_n
                         arena_printf(arena, "%s/kiosk-config", editions.ways[0].folder)));
     }
     editions_fini(&editions);
-    json_decref(stations);
-    json_decref(all);
 }

@@ -1,4 +1,5 @@
 /* The records that a change of the content would leave dangling. */
+#include "base/scope.h"
 #include "core/content/diff/copy_catalogue.h"
 #include "core/store/records/reference.h"
 #include "ctl/content/publishing.h"
@@ -14,7 +15,7 @@ const char *dangling_describe(struct publishing *publishing, const json_t *befor
 {
     struct arena *arena = &publishing->arena;
     struct catalogue old, new;
-    struct buf lines = {0};
+    SCOPED_BUF lines = {0};
     if (json_object_size(before) == 0 || json_equal(before, after) ||
         !load_copy(publishing, before, &old) || !load_copy(publishing, after, &new)) {
         return "";
@@ -29,7 +30,5 @@ const char *dangling_describe(struct publishing *publishing, const json_t *befor
                        sentence);
         }
     }
-    const char *text = lines.len > 0 ? arena_strdup(arena, lines.data) : "";
-    buf_fini(&lines);
-    return text;
+    return lines.len > 0 ? arena_strdup(arena, lines.data) : "";
 }

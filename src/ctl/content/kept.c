@@ -24,7 +24,7 @@ static bool is_kept(const struct content_row *row, struct rows loaded, const cha
     if (str_equal(row->kind, content_kind_word(CONTENT_PICTURE))) {
         return false;
     }
-    json_t *object = json_loads(row->json, 0, NULL);
+    json_auto_t *object = json_loads(row->json, 0, NULL);
     const char *station =
         is_station(row) ? row->id : json_string_value(json_object_get(object, "station"));
     bool stays =
@@ -32,7 +32,6 @@ static bool is_kept(const struct content_row *row, struct rows loaded, const cha
     for (size_t i = 0; i < loaded.n && stays; i++) {
         stays = !is_station(&loaded.all[i]) || !str_equal(loaded.all[i].id, station);
     }
-    json_decref(object);
     return stays;
 }
 

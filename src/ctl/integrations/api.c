@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/staff/administration.h"
@@ -118,6 +119,7 @@ static int add(struct command *command)
 {
     struct api_key key = {.id = ""};
     char text[API_KEY_TEXT_SIZE];
+    SCOPED_WIPE(text);
     int exit_status = take_key(command, &key);
     if (exit_status != EXIT_SUCCESS) {
         return exit_status;
@@ -132,7 +134,6 @@ static int add(struct command *command)
                  "of residents who agree.\n",
                  key.name);
     }
-    keys_wipe(text, sizeof text);
     return status == OK ? EXIT_SUCCESS
                         : ctl_fail(&program, "the key cannot be added: %s", status_text(status));
 }

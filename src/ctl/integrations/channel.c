@@ -8,6 +8,7 @@
 
 #include "base/base64.h"
 #include "base/buf.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/catalogue.h"
@@ -229,13 +230,12 @@ static int settle_webhook_secret(struct command *command)
                          "a webhook's secret is whsec_ and the Base64 of 24 to 64 bytes; leave it out to get a new one");
     }
     unsigned char bytes[WEBHOOK_SECRET_SIZE];
-    struct buf text = {0};
+    SCOPED_WIPE(bytes);
+    SCOPED_SECRET_BUF text = {0};
     env->random(env->ctx, bytes, sizeof bytes);
     base64_put(bytes, sizeof bytes, &text);
     command->values[SECRET] = arena_printf(&command->arena, "whsec_%s", text.data);
     command->has_made_secret = true;
-    keys_wipe(bytes, sizeof bytes);
-    buf_wipe(&text);
     return EXIT_SUCCESS;
 }
 
@@ -380,6 +380,7 @@ static int test(struct command *command)
     const char *const *values = command->values;
     char recorded[META_VALUE_MAX], why[CTL_WHY_SIZE];
     struct hub_keys keys;
+    SCOPED_WIPE(keys);
     if (!store_meta_get(command->ctl.store, "hub_key", recorded, sizeof recorded)) {
         return report(ERR_NOT_FOUND, NULL);
     }
@@ -389,10 +390,8 @@ static int test(struct command *command)
     if (hub_data_keys(path, recorded, &command->ctl.env, &keys, why, sizeof why) != OK) {
         return ctl_fail(&program, "%s", why);
     }
-    int exit_status = ctl_test_channel(&command->ctl, &program, &keys, command->setup.id,
-                                       values[PHONE], values[TEMPLATE]);
-    keys_wipe(&keys, sizeof keys);
-    return exit_status;
+    return ctl_test_channel(&command->ctl, &program, &keys, command->setup.id, values[PHONE],
+                            values[TEMPLATE]);
 }
 
 static int remove_channel(struct command *command)

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/phone.h"
 #include "ctl/integrations/channel.h"
@@ -48,7 +49,7 @@ static const char *name_audience(const struct channel *channel)
 
 void ctl_print_channels(struct ctl *ctl, bool with_templates)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct channel *channels = NULL;
     size_t n = channel_list(ctl->store, NULL, &arena, &channels);
     if (n == 0) {
@@ -70,7 +71,6 @@ void ctl_print_channels(struct ctl *ctl, bool with_templates)
             print_templates(ctl, channel, &arena);
         }
     }
-    arena_fini(&arena);
 }
 
 /* ---- testing ---- */

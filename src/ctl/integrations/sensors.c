@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/base64.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/staff/administration.h"
@@ -37,7 +38,7 @@ static const struct program program = {
 
 static void print_secrets(const struct sensor_source *source, const char *secret)
 {
-    struct buf key = {0};
+    SCOPED_SECRET_BUF key = {0};
     ctl_tell("This is shown only once. Put the hub's public address before the path.\n");
     printf("path: " SENSOR_ROOT "%s\n", secret);
     if (source->format == SENSOR_ONENET) {
@@ -46,7 +47,6 @@ static void print_secrets(const struct sensor_source *source, const char *secret
         base64_put(source->token, strlen(source->token), &key);
         printf("key: whsec_%s\n", key.data);
     }
-    buf_wipe(&key);
 }
 
 static int add(struct store *store, const char *name, enum sensor_format format,
@@ -123,7 +123,7 @@ static bool is_code(const char *code)
 
 static int list(struct store *store)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct sensor_source *sources = NULL;
     size_t n = sensor_source_list(store, &arena, &sources);
     for (size_t i = 0; i < n; i++) {
@@ -134,7 +134,6 @@ static int list(struct store *store)
     if (n == 0) {
         ctl_say("There are no sources.\n");
     }
-    arena_fini(&arena);
     return EXIT_SUCCESS;
 }
 

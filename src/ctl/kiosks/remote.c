@@ -5,6 +5,7 @@
 #include <time.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/fleet/vitals.h"
 #include "core/i18n/msg/administration.h"
@@ -45,7 +46,7 @@ static int show(struct job *job)
     struct kiosk_row kiosk;
     struct vitals vitals;
     struct remote_command commands[SHOWN_MAX];
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char at[CTL_TIME_SIZE];
     if (!query_kiosk(job->ctl.store, job->kiosk, &kiosk)) {
         return refuse(job, ADMIN_UNKNOWN);
@@ -70,7 +71,6 @@ static int show(struct job *job)
         printf("%s  %-10s  %s: %s\n", at, remote_kind_name(commands[i].kind),
                name != NULL ? name : member, describe_state(job, &commands[i]));
     }
-    arena_fini(&arena);
     return EXIT_SUCCESS;
 }
 

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/hub_data.h"
 #include "core/crypto/ticket.h"
@@ -105,6 +106,7 @@ static void check_keys(struct doctor *doctor)
 {
     char recorded[META_VALUE_MAX], why[CTL_WHY_SIZE] = "";
     struct hub_keys keys;
+    SCOPED_WIPE(keys);
     const char *path = doctor->service.key;
     begin(doctor, HEALTH_KEYS, NULL);
     if (!store_meta_get(doctor->ctl.store, "hub_key", recorded, sizeof recorded) ||
@@ -121,7 +123,6 @@ static void check_keys(struct doctor *doctor)
     } else {
         pass(doctor, TEXT(doctor, MSG_DOCTOR_KEYS_GOOD, path));
     }
-    keys_wipe(&keys, sizeof keys);
 }
 
 static void check_mending(struct doctor *doctor)

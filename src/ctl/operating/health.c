@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/scope.h"
 #include "core/fleet/offsite.h"
 #include "core/fleet/safekeeping.h"
 #include "core/i18n/msg/administration.h"
@@ -161,7 +162,7 @@ static enum health_level find_worst_level(const struct health *health)
 
 void ctl_print_findings_json(const struct health *health)
 {
-    struct buf out = {0};
+    SCOPED_BUF out = {0};
     enum health_level worst = find_worst_level(health);
     buf_printf(&out, "{\"level\":\"%s\",\"checks\":[", health_level_name(worst));
     for (size_t i = 0; i < health->n; i++) {
@@ -176,5 +177,4 @@ void ctl_print_findings_json(const struct health *health)
         buf_putc(&out, '}');
     }
     printf("%s\n]}\n", out.data);
-    buf_fini(&out);
 }

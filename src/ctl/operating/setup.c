@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/crypto/member.h"
@@ -81,7 +82,7 @@ static int fail(const char *sentence)
 static int ask_if_missing(struct hub_setup *setup, int option, const char *question,
                           const char *suggestion)
 {
-    char *line = NULL;
+    SCOPED_FREE char *line = NULL;
     size_t size = 0;
     if (setup->values[option] != NULL) {
         return EXIT_SUCCESS;
@@ -99,7 +100,6 @@ static int ask_if_missing(struct hub_setup *setup, int option, const char *quest
         }
         setup->values[option] = len > 0 ? arena_strndup(&setup->arena, answer, len) : suggestion;
     }
-    free(line);
     return setup->values[option] != NULL && setup->values[option][0] != '\0'
                ? EXIT_SUCCESS
                : fail(text_get(setup->lang, MSG_HUB_SETUP_NO_ANSWER));

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/privacy.h"
 #include "core/staff/access.h"
@@ -229,8 +230,9 @@ static int open_and_answer(struct ctl *ctl, const char *const *values, const cha
 {
     char recorded[META_VALUE_MAX] = "", beside[PATH_MAX], why[CTL_WHY_SIZE];
     struct hub_keys keys;
+    SCOPED_WIPE(keys);
     struct member member;
-    struct arena arena = {0};
+    SCOPED_SECRET_ARENA arena = {0};
     struct ledger_call call = {ctl->store,
                                &keys,
                                &member,
@@ -250,11 +252,7 @@ static int open_and_answer(struct ctl *ctl, const char *const *values, const cha
                       sizeof why) != OK) {
         return ctl_fail(&program, "%s", why);
     }
-    int wrong = answer(&call, values, who);
-    keys_wipe(&keys, sizeof keys);
-    arena_wipe(&arena);
-    arena_fini(&arena);
-    return wrong;
+    return answer(&call, values, who);
 }
 
 int ctl_person(int argc, char **argv)

@@ -1,5 +1,6 @@
 #include "features/alarm_chain/drill.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
@@ -45,13 +46,12 @@ static bool is_sending(struct store *store, const char *id)
 /* An alarm that was left open for a day no longer calls anybody. */
 static bool has_alarm_at(struct store *store, const char *station, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct alarm *alarms = NULL;
     bool has_alarm = false;
     for (size_t i = alarm_list_all(store, station, 0, &arena, &alarms); i-- > 0;) {
         has_alarm = has_alarm || (alarms[i].arrived_at == 0 && alarms[i].raised_at > now - DAY_S);
     }
-    arena_fini(&arena);
     return has_alarm;
 }
 
@@ -78,7 +78,7 @@ static bool has_channel(struct store *store, const char *station)
 bool drill_is_held_back(struct store *store, const struct catalogue *catalogue, const char *station,
                         instant starts_at)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct chain_question question = {.store = store, .arena = &arena, .station = station};
     const struct escalation *settings = catalogue_find_escalation(catalogue, station);
     struct channel *callers = NULL;
@@ -93,7 +93,6 @@ bool drill_is_held_back(struct store *store, const struct catalogue *catalogue, 
         }
         at += ladder_wait_after(settings, round);
     }
-    arena_fini(&arena);
     return is_held;
 }
 

@@ -1,5 +1,6 @@
 #include "features/alarm_chain/drill_message.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/ticket.h"
 #include "core/i18n/msg/alarms.h"
@@ -44,7 +45,7 @@ static int add(const struct message_context *context, const struct notification 
 
 instant drill_send_round(struct store *store, struct drill *drill, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct message_context context = message_begin(store, &arena, drill->station, now);
     struct incident incident = pretend_incident(drill->id, drill->station, drill->starts_at);
     struct message_round round = {.round = drill->round,
@@ -53,7 +54,6 @@ instant drill_send_round(struct store *store, struct drill *drill, instant now)
     context.outlet = &(struct message_outlet){.add = add, .ctx = drill};
     instant wait_s = ladder_play_round(&context, &incident, &round);
     drill->has_neighbours = round.has_neighbours;
-    arena_fini(&arena);
     return wait_s;
 }
 
@@ -97,7 +97,7 @@ static void post_end(const struct message_context *context, const struct drill *
 
 void drill_send_end(struct store *store, const struct drill *drill, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct message_context context = message_begin(store, &arena, drill->station, now);
     struct incident incident = pretend_incident(drill->id, drill->station, drill->starts_at);
     const char *key = arena_printf(&arena, DRILL_TOPIC "/%s/end", drill->id);
@@ -109,5 +109,4 @@ void drill_send_end(struct store *store, const struct drill *drill, instant now)
         incident.staff = drill->taken_by;
         follow_phones_give_all_clear(&context, &incident, key);
     }
-    arena_fini(&arena);
 }

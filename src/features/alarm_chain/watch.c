@@ -2,6 +2,7 @@
  * staff on duty as soon as a kiosk falls silent at night. It posts and texts, and never calls. */
 #include <inttypes.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/fleet/manage.h"
 #include "core/i18n/msg/alarms.h"
@@ -131,14 +132,13 @@ static void run(struct store *store, const struct due_row *due, instant now)
         return;
     }
     const struct catalogue *catalogue = store_catalogue_locked(store);
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     for (size_t i = 0; i < catalogue->stations_len; i++) {
         struct message_context context =
             message_begin(store, &arena, catalogue->stations[i].id, now);
         (is_kiosks ? watch_kiosks : watch_links)(&context);
         arena_reset(&arena);
     }
-    arena_fini(&arena);
     due_set(store, due->kind, due->key, is_kiosks ? now + KIOSKS_EVERY_S : find_next_look(now));
 }
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/keys.h"
 #include "core/domain/request_sql.h"
@@ -181,11 +182,11 @@ int64_t api_key_count_open(struct store *store, const struct api_key *key)
 static void make_text(const struct env *env, char id[API_KEY_ID_SIZE], char text[API_KEY_TEXT_SIZE])
 {
     unsigned char random[ID_BYTES + SECRET_BYTES];
+    SCOPED_WIPE(random);
     env->random(env->ctx, random, sizeof random);
     hex_encode(random, ID_BYTES, id);
     int len = snprintf(text, API_KEY_TEXT_SIZE, API_KEY_PREFIX "%s_", id);
     hex_encode(random + ID_BYTES, SECRET_BYTES, text + len);
-    keys_wipe(random, sizeof random);
 }
 
 enum status api_key_add(struct store *store, struct api_key *key, char text[API_KEY_TEXT_SIZE])

@@ -8,6 +8,7 @@
 #include <jansson.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/recovery.h"
 #include "core/fleet/vitals.h"
@@ -22,7 +23,7 @@ bool backup_copy_read(struct store *store, struct backup_copy *out)
 {
     char text[META_VALUE_MAX] = "";
     (void)store_meta_get(store, META_BACKUP_COPY, text, sizeof text);
-    json_t *row = json_loads(text, 0, NULL);
+    json_auto_t *row = json_loads(text, 0, NULL);
     *out = (struct backup_copy){.backup_size = row_int(row, "backup_size"),
                                 .size = row_int(row, "size"),
                                 .kept_until = row_int(row, "kept_until"),
@@ -30,21 +31,17 @@ bool backup_copy_read(struct store *store, struct backup_copy *out)
     (void)str_copy(out->id, sizeof out->id, row_text(row, "id"));
     (void)str_copy(out->lock, sizeof out->lock, row_text(row, "lock"));
     (void)str_copy(out->mark.op, sizeof out->mark.op, row_text(row, "op"));
-    json_decref(row);
     return out->id[0] != '\0';
 }
 
 enum status backup_copy_write(struct store *store, const struct backup_copy *copy)
 {
-    json_t *row = json_pack("{ss ss sI sI sI ss sI}", "id", copy->id, "lock", copy->lock,
-                            "backup_size", (json_int_t)copy->backup_size, "size",
-                            (json_int_t)copy->size, "kept_until", (json_int_t)copy->kept_until,
-                            "op", copy->mark.op, "at", (json_int_t)copy->mark.at);
-    char *text = json_dumps(row, JSON_COMPACT);
-    enum status status = store_meta_set(store, META_BACKUP_COPY, text);
-    free(text);
-    json_decref(row);
-    return status;
+    json_auto_t *row = json_pack("{ss ss sI sI sI ss sI}", "id", copy->id, "lock", copy->lock,
+                                 "backup_size", (json_int_t)copy->backup_size, "size",
+                                 (json_int_t)copy->size, "kept_until", (json_int_t)copy->kept_until,
+                                 "op", copy->mark.op, "at", (json_int_t)copy->mark.at);
+    SCOPED_FREE char *text = json_dumps(row, JSON_COMPACT);
+    return store_meta_set(store, META_BACKUP_COPY, text);
 }
 
 bool backup_copy_is_too_large(const struct backup_copy *copy)
@@ -148,10 +145,9 @@ void backup_copy_update(struct store *store, const struct backup_extension *exte
 bool backup_lock_read(const char *db, char out[BACKUP_ID_SIZE])
 {
     struct recovery_lock lock;
+    SCOPED_WIPE(lock);
     (void)backup_lock_load(db, &lock);
-    bool is_there = name_lock(&lock, out);
-    keys_wipe(&lock, sizeof lock);
-    return is_there;
+    return name_lock(&lock, out);
 }
 
 bool backup_code_was_typed(struct store *store, const char *lock)

@@ -11,6 +11,7 @@
 #include <jansson.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/backup_seal.h"
 #include "core/fleet/vitals.h"
@@ -131,14 +132,13 @@ static bool write_piece(struct held_file *file, const json_t *offer)
     const char *hex = row_text(offer, "bytes");
     int64_t from = row_int(offer, "from");
     size_t len = strlen(hex) / 2;
-    unsigned char *bytes = xalloc(len + 1);
+    SCOPED_FREE unsigned char *bytes = xalloc(len + 1);
     int fd = open(file->path, O_WRONLY | O_CREAT | O_CLOEXEC | (from == 0 ? O_TRUNC : 0), 0600);
     bool is_written = fd >= 0 && len > 0 && hex_decode(hex, bytes, len) &&
                       pwrite(fd, bytes, len, from) == (ssize_t)len && fdatasync(fd) == 0;
     if (fd >= 0) {
         close(fd);
     }
-    free(bytes);
     read_file(file);
     return is_written && file->size > 0;
 }

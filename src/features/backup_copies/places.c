@@ -7,6 +7,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/fleet/offsite.h"
 #include "core/store/body.h"
@@ -28,7 +29,7 @@ bool backup_place_read(struct store *store, enum backup_place_slot slot, const c
     char text[META_VALUE_MAX] = "";
     struct kiosk_row kiosk;
     (void)store_meta_get(store, meta_keys[slot], text, sizeof text);
-    json_t *row = json_loads(text, 0, NULL);
+    json_auto_t *row = json_loads(text, 0, NULL);
     const char *id = row_text(row, "kiosk");
     *out = (struct backup_place){0};
     if (id[0] == '\0' || (query_kiosk(store, id, &kiosk) && kiosk.is_active)) {
@@ -37,7 +38,6 @@ bool backup_place_read(struct store *store, enum backup_place_slot slot, const c
         out->until = row_int(row, "until");
         out->seen_at = row_int(row, "seen_at");
     }
-    json_decref(row);
     int64_t counts_s = slot == PLACE_DOWNLOAD ? BACKUP_DOWNLOAD_COUNTS_DAYS * DAY_S : BACKUP_LATE_S;
     return str_equal(out->lock, lock) && out->until > now - counts_s && out->until < now + DAY_S;
 }
@@ -45,13 +45,11 @@ bool backup_place_read(struct store *store, enum backup_place_slot slot, const c
 static enum status write_place(struct store *store, enum backup_place_slot slot,
                                const struct backup_place *place)
 {
-    json_t *row = json_pack("{ss ss sI sI}", "kiosk", place->kiosk, "lock", place->lock, "until",
-                            (json_int_t)place->until, "seen_at", (json_int_t)place->seen_at);
-    char *text = json_dumps(row, JSON_COMPACT);
-    enum status status = store_meta_set(store, meta_keys[slot], text);
-    free(text);
-    json_decref(row);
-    return status;
+    json_auto_t *row =
+        json_pack("{ss ss sI sI}", "kiosk", place->kiosk, "lock", place->lock, "until",
+                  (json_int_t)place->until, "seen_at", (json_int_t)place->seen_at);
+    SCOPED_FREE char *text = json_dumps(row, JSON_COMPACT);
+    return store_meta_set(store, meta_keys[slot], text);
 }
 
 enum status backup_place_note_download(struct store *store, const struct backup_copy *copy)
@@ -132,7 +130,7 @@ static bool put_bytes(struct store *store, const struct holding *h, struct buf *
     if (fd < 0) {
         return false;
     }
-    unsigned char *bytes = xalloc(len);
+    SCOPED_FREE unsigned char *bytes = xalloc(len);
     bool is_read = pread(fd, bytes, len, h->has) == (ssize_t)len;
     if (is_read) {
         buf_printf(out, ",\"backup\":{\"size\":%" PRId64 ",\"from\":%" PRId64 ",\"bytes\":",
@@ -140,7 +138,6 @@ static bool put_bytes(struct store *store, const struct holding *h, struct buf *
         buf_put_json_hex(out, bytes, len);
         buf_putc(out, '}');
     }
-    free(bytes);
     close(fd);
     return is_read;
 }

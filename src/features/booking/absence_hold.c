@@ -1,5 +1,6 @@
 #include "features/booking/absence_hold.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/records/retired.h"
 #include "features/booking/places.h"
@@ -25,13 +26,11 @@ instant absence_find_heard_at(struct store *store, const char *station, instant 
 
 instant absence_find_synced_at(struct store *store, const char *session, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct session_ref ref;
     const struct series *series =
         session_id_parse(session, &ref) ? retired_find_bookable(store, ref.bookable, &arena) : NULL;
-    instant synced_at = absence_find_heard_at(store, series != NULL ? series->station : "", now);
-    arena_fini(&arena);
-    return synced_at;
+    return absence_find_heard_at(store, series != NULL ? series->station : "", now);
 }
 
 int32_t absence_count_held(struct store *store, const char *session, instant now)

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/booking_sql.h"
 #include "core/store/records/retired.h"
@@ -12,16 +13,14 @@ enum { SCAN_KEPT_S = DAY_S };
 
 static bool is_at_its_station(struct application *a, const char *session)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct session_ref ref;
     char station[KIOSK_ID_SIZE];
     const struct series *series = session_id_parse(session, &ref)
                                       ? retired_find_bookable(a->store, ref.bookable, &arena)
                                       : NULL;
-    bool is_there =
-        series != NULL && station_of_op(a, station) && catalogue_is_for(series->station, station);
-    arena_fini(&arena);
-    return is_there;
+    return series != NULL && station_of_op(a, station) &&
+           catalogue_is_for(series->station, station);
 }
 
 /* Whether the party had a place at the time of the scan, but for a call-off. */

@@ -8,6 +8,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/turn.h"
 #include "core/i18n/text.h"
@@ -65,7 +66,7 @@ static void set_times(struct step *step, instant starts_at)
 
 static void resize(struct step *step)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct booking_move_facts *was = &step->row.facts;
     slots_set(step->a, step->ticket, &step->row, step->ends_at);
     if (was->ends_at - was->starts_at != step->ends_at - step->starts_at) {
@@ -73,7 +74,6 @@ static void resize(struct step *step)
         ticket_event_add(step->a, step->ticket, EVENT_RESIZED,
                          text_span(&arena, was->starts_at, was->ends_at));
     }
-    arena_fini(&arena);
 }
 
 /* A visitor who checked in for the earlier time has to check in again. */
@@ -237,7 +237,7 @@ static bool follow_next_session(struct follower *follower, char id[CONTENT_ID_SI
 
 void change_follow_content(struct store *store, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct follower follower = {store, now, OK};
     char session[CONTENT_ID_SIZE] = "";
     struct promises promises = promise_read(store, now, &arena);
@@ -256,5 +256,4 @@ void change_follow_content(struct store *store, instant now)
     /* After a failure, which is logged, the batch fails as a whole and is tried again. */
     while (follow_next_session(&follower, session)) {
     }
-    arena_fini(&arena);
 }

@@ -1,4 +1,5 @@
 /* Checking in: by a slip, by staff, or by a scan that an offline kiosk could only record. */
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/turn.h"
 #include "core/staff/right.h"
@@ -35,13 +36,11 @@ static const struct series *find_series(struct store *store, const char *session
  * the slip tells parents so. */
 static bool is_expected_there(struct application *a, const struct booking_row *row)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char station[KIOSK_ID_SIZE];
     const struct series *series = find_series(a->store, row->session, &arena);
-    bool is_expected = series != NULL && (series->bookable.has_check_in || !series->is_collected) &&
-                       station_of_op(a, station) && catalogue_is_for(series->station, station);
-    arena_fini(&arena);
-    return is_expected;
+    return series != NULL && (series->bookable.has_check_in || !series->is_collected) &&
+           station_of_op(a, station) && catalogue_is_for(series->station, station);
 }
 
 /* The offer of a place lapsed while its holder's scan was on its way. */

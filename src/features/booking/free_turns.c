@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "core/domain/booking_sql.h"
 #include "core/store/internal.h"
 
@@ -28,11 +29,9 @@ void taken_turns_put(struct store *store, const char *session, struct buf *out)
     for (size_t i = 0; i < taken.n; i++) {
         json_array_append_new(pairs, json_pack("[ii]", taken.all[i].after_s, taken.all[i].seats));
     }
-    json_t *answer = json_pack("{so}", "turns", pairs);
-    char *text = json_dumps(answer, JSON_COMPACT);
+    json_auto_t *answer = json_pack("{so}", "turns", pairs);
+    SCOPED_FREE char *text = json_dumps(answer, JSON_COMPACT);
     buf_puts(out, text);
-    free(text);
-    json_decref(answer);
 }
 
 bool taken_turns_parse(const json_t *answer, struct taken_turns *out)

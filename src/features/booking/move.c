@@ -1,11 +1,12 @@
 /* Gives a booking another state or end. Every op about bookings uses these steps. */
+#include "base/scope.h"
 #include "core/store/records/counted_changes.h"
 #include "core/store/records/retired.h"
 #include "features/booking/places.h"
 
 void booking_mark_figures(struct application *a, const struct booking_row *row)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct session_ref ref;
     const struct series *series = session_id_parse(row->session, &ref)
                                       ? retired_find_bookable(a->store, ref.bookable, &arena)
@@ -13,7 +14,6 @@ void booking_mark_figures(struct application *a, const struct booking_row *row)
     if (series != NULL && !series->is_room && is_hub(a->store)) {
         counted_changes_mark_day(a->store, series->station, day_of_instant(row->facts.starts_at));
     }
-    arena_fini(&arena);
 }
 
 /* A booking that was closed is open again, and may have missed a change. */

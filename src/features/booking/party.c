@@ -5,6 +5,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/store/envelopes/open_envelope.h"
@@ -85,10 +86,8 @@ static void drop_names(struct party *party)
 static const char *open_field(const struct hub_keys *keys, const unsigned char *box, size_t box_len,
                               const char *field, struct arena *arena)
 {
-    json_t *person = envelope_open_box(keys, box, box_len);
-    const char *text = arena_strdup(arena, row_text(person, field));
-    json_decref(person);
-    return text;
+    json_auto_t *person = envelope_open_box(keys, box, box_len);
+    return arena_strdup(arena, row_text(person, field));
 }
 
 static void read_names(struct store *store, const struct hub_keys *keys, const char *ticket,
@@ -145,7 +144,7 @@ enum { COLUMNS_NUMBERED(PARTY_COLUMNS) };
 void party_read(struct store *store, const struct hub_keys *keys, const char *ticket,
                 struct party *out)
 {
-    struct arena arena = {0};
+    SCOPED_SECRET_ARENA arena = {0};
     *out = (struct party){0};
     struct query *query =
         db_query(store->db, "SELECT " COLUMNS_SQL(PARTY_COLUMNS) " FROM booking WHERE ticket = ?1",
@@ -168,8 +167,6 @@ void party_read(struct store *store, const struct hub_keys *keys, const char *ti
             read_names(store, keys, ticket, &arena, out);
         }
     }
-    arena_wipe(&arena);
-    arena_fini(&arena);
 }
 
 /* Keeps the last character of a Chinese name, and the first one of any other. */

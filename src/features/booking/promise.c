@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_sql.h"
@@ -86,7 +87,7 @@ static void read_series(struct store *store, struct promise *all, size_t n, stru
 /* The catalogue knows no call-off of a session that is out of the timetable for now. */
 static void read_offs(struct store *store, struct promises *promises, struct arena *arena)
 {
-    struct buf offs = {0};
+    SCOPED_BUF offs = {0};
     struct query *query = db_query(
         store->db, "SELECT session FROM session_off WHERE op = 0 AND is_off <> 0 ORDER BY session",
         "");
@@ -98,7 +99,6 @@ static void read_offs(struct store *store, struct promises *promises, struct are
     promises->offs_n = offs.len / sizeof *promises->offs;
     promises->offs =
         offs.len > 0 ? memcpy(arena_alloc(arena, offs.len), offs.data, offs.len) : NULL;
-    buf_fini(&offs);
 }
 
 struct promises promise_read(struct store *store, instant now, struct arena *arena)

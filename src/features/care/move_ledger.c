@@ -44,7 +44,7 @@ static void put_item(struct ledger_call *call, const struct item *item)
     bool is_declined = move->state == MOVE_DECLINED;
     const char *station = care_move_name_station(
         call->catalogue, item->is_incoming ? move->origin : move->station, call->lang);
-    json_t *sealed = ledger_open(call, item->file.person.op);
+    json_auto_t *sealed = ledger_open(call, item->file.person.op);
     ledger_add(call,
                (struct outline_part){
                    .kind = OUTLINE_ROW,
@@ -57,7 +57,6 @@ static void put_item(struct ledger_call *call, const struct item *item)
                                                                              : OUTLINE_INFO,
                    .go = LP(call, "moves/%s/%s", item->is_incoming ? "in" : "out", move->person),
                    .is_personal = true});
-    json_decref(sealed);
 }
 
 static bool show_list(struct ledger_call *call)

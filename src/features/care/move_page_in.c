@@ -36,12 +36,11 @@ static bool open_arrival(struct ledger_call *call, struct arrival *out)
         !care_file_find(call->store, call->args[1], &out->file)) {
         return false;
     }
-    json_t *sealed = ledger_open(call, out->file.person.op);
+    json_auto_t *sealed = ledger_open(call, out->file.person.op);
     if (sealed == NULL) {
         return false;
     }
     out->details = person_details_take(sealed, call->arena);
-    json_decref(sealed);
     care_stand(call->store, &out->file, call->now, &out->standing);
     out->plan = catalogue_find_care(call->catalogue, call->station);
     out->origin = care_move_name_station(call->catalogue, out->move.origin, call->lang);

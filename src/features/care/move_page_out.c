@@ -72,13 +72,12 @@ const char *care_move_say_last_seen(struct ledger_call *call, const char *person
 
 void care_move_put_facts(struct ledger_call *call, const struct care_move *move)
 {
-    json_t *sealed = ledger_open(call, move->op);
+    json_auto_t *sealed = ledger_open(call, move->op);
     ledger_fact(
         call, LT(call, MSG_MOVE_NEW_ADDRESS),
         care_join(call,
                   people_building_words(call->catalogue, call->lang, move->estate, 0, call->arena),
                   row_text(sealed, "address")));
-    json_decref(sealed);
     ledger_fact(call, LT(call, MSG_MOVE_CONSENT),
                 text_word(call->lang, "care_consent", move->consent));
     ledger_fact(call, LT(call, MSG_MOVE_ASKED),
@@ -107,7 +106,7 @@ static void put_old_assessment(struct ledger_call *call, const struct care_case 
     const struct care_plan *plan = catalogue_find_care(call->catalogue, move->origin);
     const char *names[1 + CARE_NEEDS_MAX];
     size_t n = 0;
-    json_t *sealed = ledger_open(call, one->file.sealed);
+    json_auto_t *sealed = ledger_open(call, one->file.sealed);
     const json_t *needs = json_object_get(sealed, "needs");
     for (size_t i = 0; i <= json_array_size(needs) && i <= CARE_NEEDS_MAX; i++) {
         const char *id =
@@ -118,7 +117,6 @@ static void put_old_assessment(struct ledger_call *call, const struct care_case 
             names[n++] = text_in(*name, call->lang);
         }
     }
-    json_decref(sealed);
     ledger_fact(call, LT(call, MSG_MOVE_OLD_ASSESSMENT),
                 text_join(call->arena, call->lang, names, n));
 }

@@ -71,10 +71,9 @@ static void put_duty_choice(struct ledger_call *call)
     }
     if (may) {
         struct page_edit edit = page_edit_begin(call);
-        json_t *changed = json_deep_copy(copy_object(edit.before, "care", plan->id));
+        json_auto_t *changed = json_deep_copy(copy_object(edit.before, "care", plan->id));
         json_object_set_new(changed, "duty_calls", json_boolean(!is_on));
         copy_set(edit.after, &(struct thing){"care", plan->id, "", ""}, changed);
-        json_decref(changed);
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_BUTTON,
                              .id = "care.duty_calls",

@@ -91,7 +91,7 @@ static void add_during(struct page_edit *edit, struct thing thing, struct closur
                        const char *closure)
 {
     char id[CONTENT_NAME_MAX + 1];
-    json_t *object = json_deep_copy(copy_object(edit->after, thing.kind, thing.id));
+    json_auto_t *object = json_deep_copy(copy_object(edit->after, thing.kind, thing.id));
     json_t *during = was.n > 0 ? during_make_json(was) : json_array();
     json_array_append_new(during, json_string(closure));
     edit_make_id(thing.kind, thing.id, closure, id);
@@ -100,7 +100,6 @@ static void add_during(struct page_edit *edit, struct thing thing, struct closur
     json_object_del(object, "order");
     (void)copy_set(edit->after, &thing, NULL);
     (void)copy_set(edit->after, &(struct thing){thing.kind, id, "", ""}, object);
-    json_decref(object);
 }
 
 static void add_exceptions(struct page_edit *edit, const struct closure_draft *draft,

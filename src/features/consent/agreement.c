@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/log.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
@@ -28,7 +29,7 @@ static void read_filing(struct store *store, const char *ticket, const char *rea
     if (!query_next(row)) {
         return;
     }
-    json_t *body = json_loads(query_text(row, 0), 0, NULL);
+    json_auto_t *body = json_loads(query_text(row, 0), 0, NULL);
     out->at = query_int(row, 1);
     out->has_no_data = query_int(row, 2) == 0;
     query_end(row);
@@ -39,7 +40,6 @@ static void read_filing(struct store *store, const char *ticket, const char *rea
     } else {
         out->answer = said != NULL ? CONSENT_DECLINED : CONSENT_NOT_ASKED;
     }
-    json_decref(body);
 }
 
 struct agreement agreement_find(struct store *store, const char *ticket, const char *reader)
@@ -137,10 +137,9 @@ static enum reason find_objection(struct application *a)
     if (a->body.number != 0 && a->body.number != 1) {
         return REASON_BAD_BODY;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct outside_readers readers = agreement_list_readers(a->store, a->body.ticket, &arena);
     bool is_reader = outside_readers_find(&readers, row_text(a->body.json, "reader")) != NULL;
-    arena_fini(&arena);
     return is_reader ? REASON_NONE : REASON_NOT_ALLOWED_NOW;
 }
 

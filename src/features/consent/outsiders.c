@@ -5,6 +5,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/consent.h"
 #include "core/store/internal.h"
@@ -36,7 +37,7 @@ void outside_readers_add(struct outside_readers *readers, struct outside_reader 
 
 static json_t *list_systems(struct store *store)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct api_key *keys = NULL;
     json_t *list = json_array();
     size_t n = api_key_list(store, &arena, &keys);
@@ -46,7 +47,6 @@ static json_t *list_systems(struct store *store)
                                                   keys[i].name, "stations", keys[i].stations));
         }
     }
-    arena_fini(&arena);
     return list;
 }
 
@@ -98,9 +98,8 @@ enum status outsiders_tell(struct store *store)
     bool has_some = json_array_size(json_object_get(all, "readers")) > 0 ||
                     json_array_size(json_object_get(all, "providers")) > 0;
     if (told != NULL ? !json_equal(all, told) : has_some) {
-        char *text = json_dumps(all, JSON_COMPACT);
+        SCOPED_FREE char *text = json_dumps(all, JSON_COMPACT);
         status = store_setting_set(store, SETTING, text);
-        free(text);
     }
     json_decref(all);
     json_decref(told);

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
 #include "core/store/envelopes/search_block.h"
@@ -25,7 +26,7 @@ static enum amendment_right find_authors_right(struct store *store, const struct
     if (!query_next(row)) {
         return AMEND_NOTHING;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct request_kind *form = retired_find_request(store, query_text(row, 0), &arena);
     enum amendment_right right = AMEND_NOTHING;
     if (form != NULL && form->visitors == 0) {
@@ -34,7 +35,6 @@ static enum amendment_right find_authors_right(struct store *store, const struct
         right = AMEND_OPEN_ANSWERS;
     }
     query_end(row);
-    arena_fini(&arena);
     return right;
 }
 
@@ -85,23 +85,21 @@ static void merge_corrections(struct store *store, const char *ticket, json_t *f
                                  " WHERE n.ticket = ?1 AND o.kind = 'contact' ORDER BY n.at, n.op",
                                  "s", ticket);
     while (query_next(row)) {
-        json_t *changes = json_loads(query_text(row, 0), 0, NULL);
+        json_auto_t *changes = json_loads(query_text(row, 0), 0, NULL);
         amendment_merge(filing, changes, json_object_get(changes, "drops"));
         for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
             if (json_object_get(changes, names[i]) != NULL) {
                 json_object_set(filing, names[i], json_object_get(changes, names[i]));
             }
         }
-        json_decref(changes);
     }
 }
 
 static void store_filing(struct application *a, int64_t record, const json_t *filing)
 {
     struct db *db = a->store->db;
-    char *text = json_dumps(filing, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(filing, JSON_COMPACT);
     db_run(db, "UPDATE request SET corrected_body = ?2 WHERE op = ?1", "is", record, text);
-    free(text);
     if (json_object_get(a->body.json, "grid") != NULL) {
         db_run(db, "UPDATE request SET grid = ?2 WHERE op = ?1", "is", record,
                row_text(filing, "grid"));

@@ -389,7 +389,7 @@ bool contact_show_answers(struct ledger_call *call, const char *ticket)
     /* Anybody but its handler has to say why she reads a confidential request. */
     bool may_read =
         right == AMEND_ALL_ANSWERS && (page.rights.is_own || !page.rights.is_confidential);
-    json_t *person = sealed != 0 && may_read ? ledger_open(call, sealed) : NULL;
+    json_auto_t *person = sealed != 0 && may_read ? ledger_open(call, sealed) : NULL;
     page.person = person;
     page.has_unread_part = sealed != 0 && person == NULL;
     if (answer_revision_begin(call, ticket, person, &page.revision) && page.revision.is_open) {
@@ -398,6 +398,5 @@ bool contact_show_answers(struct ledger_call *call, const char *ticket)
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_AMEND_NO_ANSWERS), NULL);
     }
     answer_revision_end(&page.revision);
-    json_decref(person);
     return true;
 }

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/envelope.h"
@@ -196,8 +197,8 @@ static void store_person(struct store *store, int64_t record, int64_t correction
                          const json_t *person)
 {
     struct envelope envelope;
-    unsigned char *box = NULL;
-    struct buf plain = {0};
+    SCOPED_FREE unsigned char *box = NULL;
+    SCOPED_SECRET_BUF plain = {0};
     char *text = json_dumps(person, JSON_COMPACT);
     buf_puts(&plain, text);
     if (envelope_seal(store, store->env, NULL, &plain, "", &box, &envelope) == OK) {
@@ -210,8 +211,6 @@ static void store_person(struct store *store, int64_t record, int64_t correction
                "iisb", record, correction, envelope.key_id, envelope.box, envelope.box_len);
     }
     xfree_wiped(text, plain.len);
-    buf_wipe(&plain);
-    free(box);
 }
 
 /* Corrections of several tickets can reach one card in any order, and the latest counts. */
@@ -274,12 +273,13 @@ static bool is_open(struct store *store, int64_t op, instant at)
 static void amend_errands(struct store *store, const struct hub_keys *keys, const char *card,
                           int64_t correction, const json_t *changes, const json_t *old)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct card_errands errands = card_find_errands(store, keys, card, &arena);
     instant at = db_int(store->db, 0, "SELECT judged_at FROM op WHERE n = ?1", "i", correction);
     const char *estate = row_text(find_answer(changes, "fields"), "estate");
     for (const int64_t *op = errands.ops; op < errands.ops + errands.n; op++) {
-        json_t *person = is_open(store, *op, at) ? envelope_open(store, keys, *op, NULL) : NULL;
+        json_auto_t *person =
+            is_open(store, *op, at) ? envelope_open(store, keys, *op, NULL) : NULL;
         bool has_phone =
             json_equal(json_object_get(person, "phone"), json_object_get(old, "phone"));
         bool has_door = replace_door(person, json_object_get(old, "door"), changes);
@@ -296,9 +296,7 @@ static void amend_errands(struct store *store, const struct hub_keys *keys, cons
             tell_kiosk(store, *op);
             search_block_drop_texts(store, *op);
         }
-        json_decref(person);
     }
-    arena_fini(&arena);
 }
 
 /* A later correction of the card would have reached this errand too, had they arrived in order. */
@@ -319,7 +317,7 @@ static int64_t amend_card(struct store *store, const struct hub_keys *keys, cons
                           int64_t correction, json_t *changes)
 {
     int64_t op = card_find_links_op(store, card), keyed = correction;
-    json_t *details = envelope_open(store, keys, op, NULL);
+    json_auto_t *details = envelope_open(store, keys, op, NULL);
     if (details == NULL) {
         return keyed;
     }
@@ -345,9 +343,8 @@ static int64_t amend_card(struct store *store, const struct hub_keys *keys, cons
         keyed = op;
     }
     if (has_door && note_if_latest(details, "door", at)) {
-        json_t *whole = card_open_details(store, keys, op); /* The door may have been added. */
+        json_auto_t *whole = card_open_details(store, keys, op); /* The door may have been added. */
         json_object_set(old, "door", json_object_get(json_object_get(whole, "fields"), "door"));
-        json_decref(whole);
         json_object_set_new(details, "fields",
                             json_pack("{sO}", "door", find_answer(changes, "fields")));
         json_object_set_new(details, "shown",
@@ -362,7 +359,6 @@ static int64_t amend_card(struct store *store, const struct hub_keys *keys, cons
         amend_errands(store, keys, card, correction, changes, old);
     }
     json_decref(old);
-    json_decref(details);
     return keyed;
 }
 
@@ -375,8 +371,8 @@ static bool is_still_arriving(struct store *store)
 static bool amend_names(struct store *store, const struct hub_keys *keys, int64_t record,
                         int64_t correction, const json_t *body)
 {
-    json_t *person = envelope_open(store, keys, record, NULL);
-    json_t *given = envelope_open(store, keys, correction, NULL);
+    json_auto_t *person = envelope_open(store, keys, record, NULL);
+    json_auto_t *given = envelope_open(store, keys, correction, NULL);
     bool is_whole = json_is_object(person) && given != NULL;
     if (is_whole) {
         rename_merge(store, keys, body, given, person);
@@ -388,8 +384,6 @@ static bool amend_names(struct store *store, const struct hub_keys *keys, int64_
         search_block_drop_texts(store, record);
         erasure_plan_to_empty_log(store);
     }
-    json_decref(person);
-    json_decref(given);
     return is_whole || !is_still_arriving(store);
 }
 
@@ -400,8 +394,8 @@ static bool amend(struct store *store, const struct hub_keys *keys, int64_t reco
     static const char *const names[] = {"phone", "name", "children"};
     int64_t len = db_int(
         store->db, -1, "SELECT coalesce(length(box), -2) FROM envelope WHERE op = ?1", "i", record);
-    json_t *person = len == -1 ? json_object() : envelope_open(store, keys, record, NULL);
-    json_t *changes = envelope_open(store, keys, correction, NULL);
+    json_auto_t *person = len == -1 ? json_object() : envelope_open(store, keys, record, NULL);
+    json_auto_t *changes = envelope_open(store, keys, correction, NULL);
     char card[CARD_ID_SIZE] = "";
     /* The author of a note may correct its answers, but not whom to call. */
     for (size_t i = 0; row_int(body, "amends") != 0 && i < sizeof names / sizeof names[0]; i++) {
@@ -431,8 +425,6 @@ static bool amend(struct store *store, const struct hub_keys *keys, int64_t reco
         erasure_plan_to_empty_log(store);
     }
     bool is_arriving = person == NULL && len >= 0 && is_still_arriving(store);
-    json_decref(person);
-    json_decref(changes);
     if (card[0] != '\0' && card_find_op(store, card) == 0) {
         lower_mark(store, META_AWAITS_CARD, correction);
     }
@@ -451,12 +443,11 @@ static bool amend_slip(struct store *store, const struct hub_keys *keys, const c
         " AND o.code = 'accepted' AND o.judged_at >= ?2 ORDER BY o.judged_at, o.n, t.op",
         "si", ticket, since);
     while (query_next(query)) {
-        json_t *body = json_loads(query_text(query, 2), 0, NULL);
+        json_auto_t *body = json_loads(query_text(query, 2), 0, NULL);
         bool is_by_holder = str_equal(query_text(query, 3), op_kind_word(OP_RENAME));
         is_done = (is_by_holder ? amend_names : amend)(store, keys, query_int(query, 0),
                                                        query_int(query, 1), body) &&
                   is_done;
-        json_decref(body);
     }
     return is_done;
 }

@@ -3,6 +3,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/domain/phone.h"
@@ -110,11 +111,11 @@ static void ask_children(struct ledger_call *call, struct slip_holder *holder)
         }
     }
     char joined[PARTY_BOOKED_MAX * (4 * NAME_MOST + 3) + 1] = "";
+    SCOPED_WIPE(joined);
     for (size_t i = 0; i < n; i++) {
         party_append_name(joined, sizeof joined, names[i], strlen(names[i]));
     }
     note_change(holder, "children", joined);
-    keys_wipe(joined, sizeof joined);
 }
 
 static void ask_phone(struct ledger_call *call, struct slip_holder *holder, bool is_optional)
@@ -182,7 +183,7 @@ static void ask_about_card(struct ledger_call *call, struct slip_holder *holder,
         (card_find_parts(call->store, card) & (int)part) == 0) {
         return;
     }
-    json_t *details = ledger_open(call, card_find_op(call->store, card));
+    json_auto_t *details = ledger_open(call, card_find_op(call->store, card));
     const char *phone = row_text(details, "phone");
     phone += strlen(phone) > PHONE_END ? strlen(phone) - PHONE_END : 0;
     const struct ledger_option options[] = {{.id = "no", .label = LT(call, MSG_DETAILS_CARD_NO)},
@@ -197,7 +198,6 @@ static void ask_about_card(struct ledger_call *call, struct slip_holder *holder,
         .width = 4,
         .options = options,
         .options_len = sizeof options / sizeof options[0]};
-    json_decref(details);
     if (str_equal(ledger_field(call, question), "yes")) {
         json_object_set_new(holder->changes, "card", json_string(card));
     }

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/booking_sql.h"
 #include "core/store/envelopes/open_envelope.h"
@@ -19,16 +20,14 @@ enum { NAMES_SIZE = 4096, VISIT_S = 15 * MINUTE_S };
 
 static bool is_for_children(struct store *store, const char *ticket)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct query *query =
         db_query(store->db, "SELECT programme FROM booking WHERE op IN " SLIP_OPS_SQL " LIMIT 1",
                  "s", ticket);
     const char *programme = arena_strdup(&arena, query_next(query) ? query_text(query, 0) : "");
     query_end(query);
     const struct series *series = retired_find_bookable(store, programme, &arena);
-    bool is_collected = series != NULL && series->is_collected;
-    arena_fini(&arena);
-    return is_collected;
+    return series != NULL && series->is_collected;
 }
 
 bool rename_may_correct_phone(struct store *store, const char *ticket, const char *kiosk,
@@ -112,6 +111,7 @@ static void add_missing(const char *names, const char *others, char out[NAMES_SI
 static void arrange(const char *stored, const char *given, char out[NAMES_SIZE])
 {
     char fresh[NAMES_SIZE] = "";
+    SCOPED_WIPE(fresh);
     const char *next = fresh;
     add_missing(given, stored, fresh);
     while (*stored != '\0') {
@@ -124,22 +124,22 @@ static void arrange(const char *stored, const char *given, char out[NAMES_SIZE])
         party_append_name(out, NAMES_SIZE, name, len);
     }
     add_missing(next, "", out);
-    keys_wipe(fresh, sizeof fresh);
 }
 
 static void merge_children(struct store *store, const struct hub_keys *keys, const char *ticket,
                            const char *given, json_t *person)
 {
     char children[NAMES_SIZE] = "", former[NAMES_SIZE] = "";
-    struct arena arena = {0};
+    SCOPED_WIPE(children);
+    SCOPED_WIPE(former);
+    SCOPED_ARENA arena = {0};
     struct named_row replaced[NAMED_MAX];
     add_missing(row_text(person, RENAME_FORMER), given, former);
     add_missing(row_text(person, "children"), given, former);
     size_t n = collect_list_replaced(store, ticket, &arena, replaced);
     for (size_t i = 0; i < n; i++) {
-        json_t *child = envelope_open_box(keys, replaced[i].box, replaced[i].box_len);
+        json_auto_t *child = envelope_open_box(keys, replaced[i].box, replaced[i].box_len);
         add_missing(row_text(child, "name"), given, former);
-        json_decref(child);
     }
     arrange(row_text(person, "children"), given, children);
     json_object_set_new(person, "children", json_string(children));
@@ -148,9 +148,6 @@ static void merge_children(struct store *store, const struct hub_keys *keys, con
     } else {
         json_object_del(person, RENAME_FORMER);
     }
-    keys_wipe(children, sizeof children);
-    keys_wipe(former, sizeof former);
-    arena_fini(&arena);
 }
 
 void rename_merge(struct store *store, const struct hub_keys *keys, const json_t *body,

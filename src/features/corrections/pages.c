@@ -101,11 +101,10 @@ static const char *read_name(struct ledger_call *call, struct query *query)
         matter.is_confidential || !member_may(call->member->role, RIGHT_OPEN_BOOKING, &matter)) {
         return "";
     }
-    json_t *person = ledger_open(call, query_int(query, ENTRY_OP));
+    json_auto_t *person = ledger_open(call, query_int(query, ENTRY_OP));
     const char *name = row_text(person, "name");
     name = name[0] != '\0' ? titled_name_say(call->arena, name, row_text(person, "address"))
                            : arena_strdup(call->arena, row_text(person, "children"));
-    json_decref(person);
     return name;
 }
 

@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/code_cipher.h"
 #include "core/domain/request.h"
@@ -98,6 +99,7 @@ static bool add_door_word(const struct ledger_call *call, const struct slip_issu
                           json_t *body)
 {
     struct code_cipher cipher;
+    SCOPED_WIPE(cipher);
     char word[DOOR_WORD_SIZE];
     if (!code_cipher_make(call->keys->sign_secret, call->keys->sign_public, &cipher)) {
         return false;
@@ -107,7 +109,6 @@ static bool add_door_word(const struct ledger_call *call, const struct slip_issu
     int64_t tweak = -slip_issue_date(issue, COPY_STAFF);
     door_word_make(code_cipher_encrypt(&cipher, tweak, number_short(issue->number)), word,
                    sizeof word);
-    keys_wipe(&cipher, sizeof cipher);
     return json_object_set_new(body, "word", json_string(word)) == 0;
 }
 

@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/base64.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/booking_sql.h"
 #include "core/domain/number.h"
@@ -118,7 +119,7 @@ static void add_member(struct copying *copying, const char *key, json_t *value)
 static void add_answers(struct copying *copying, const json_t *said)
 {
     struct ledger_call *call = copying->call;
-    json_t *pairs = answers_read(call->store, copying->record->ticket, said, call->lang);
+    json_auto_t *pairs = answers_read(call->store, copying->record->ticket, said, call->lang);
     for (size_t i = 0; i < json_array_size(pairs); i++) {
         const json_t *pair = json_array_get(pairs, i), *answer = json_array_get(pair, 1);
         add(copying, json_string_value(json_array_get(pair, 0)),
@@ -126,7 +127,6 @@ static void add_answers(struct copying *copying, const json_t *said)
                 ? json_string_value(answer)
                 : LF(call, MSG_COUNTER_SPOKEN, LN(call, row_int(answer, "note_s"))));
     }
-    json_decref(pairs);
 }
 
 /* Adds the details, and takes them out of the envelope. */
@@ -200,19 +200,17 @@ static void add_envelope(struct copying *copying, int64_t op, bool has_heading)
         add(copying, say_time(call, query_int(query, 2)), say_kind(copying, kind));
     }
     query_end(query);
-    json_t *opened = is_open ? json_loadb(plain, len, 0, NULL) : NULL;
+    json_auto_t *opened = is_open ? json_loadb(plain, len, 0, NULL) : NULL;
     if (opened != NULL) {
         add_members(copying, opened, kind);
     } else if (is_open && len > 2 && memcmp(plain, "\xff\xd8", 2) == 0) {
-        struct buf text = {0};
+        SCOPED_SECRET_BUF text = {0};
         buf_reserve(&text, base64_len(len));
         base64_put(plain, len, &text);
         add_medium(copying, MEDIUM_JPEG, LT(call, MSG_RIGHTS_KIND_PHOTO), text.data);
-        buf_wipe(&text);
     } else {
         add(copying, say_kind(copying, kind), LT(call, MSG_RIGHTS_UNREADABLE));
     }
-    json_decref(opened);
 }
 
 /* Adds the op's envelope if it is one of the record's and has not been added. */
@@ -297,7 +295,7 @@ static void add_ticket(struct copying *copying)
                  ", '', 0 FROM loan l WHERE op = ?1",
                  "i", record->op);
     while (query_next(query)) {
-        json_t *body = json_loads(query_text(query, 2), 0, NULL);
+        json_auto_t *body = json_loads(query_text(query, 2), 0, NULL);
         struct request_standing standing = {0};
         request_stands(call->store, record->ticket, &standing);
         const char *group = query_text(query, 0), *state;
@@ -312,7 +310,6 @@ static void add_ticket(struct copying *copying)
         add(copying, LT(call, MSG_RIGHTS_STATE), state);
         add_answers(copying, body);
         add_consents(copying, body);
-        json_decref(body);
     }
 }
 

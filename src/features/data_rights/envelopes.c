@@ -3,6 +3,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/phone.h"
 #include "core/parse/person_name.h"
@@ -51,11 +52,10 @@ static enum key_match match_key(const struct keys *keys, const void *key, size_t
 static void read_about(const char *text, char out[PERSON_ID_SIZE])
 {
     static const char *const names[] = {"person", "ref", "op"};
-    json_t *body = json_loads(text, 0, NULL);
+    json_auto_t *body = json_loads(text, 0, NULL);
     for (size_t i = 0; i < sizeof names / sizeof names[0] && out[0] == '\0'; i++) {
         (void)str_copy(out, PERSON_ID_SIZE, row_text(body, names[i]));
     }
-    json_decref(body);
 }
 
 static bool may_be_asked(const struct rights_search *search, const struct held *one,
@@ -168,21 +168,18 @@ struct likeness {
 
 static struct likeness compare(const struct rights_search *search, int64_t op)
 {
-    struct arena scratch = {0};
+    SCOPED_SECRET_ARENA scratch = {0};
     struct ledger_call call = {
         .store = search->call->store, .keys = search->call->keys, .arena = &scratch};
     const char *name = search->found->name;
     char phone[PHONE_SIZE];
-    json_t *opened = ledger_open(&call, op);
+    json_auto_t *opened = ledger_open(&call, op);
     struct likeness likeness = {
         .has_phone = phone_dial(row_text(opened, "phone"), phone) &&
                      has_phone(search, phone, 1 + search->former.n),
         .has_name = (name[0] != '\0' && person_name_equal(row_text(opened, "name"), name)) ||
                     merged_has_name(search->former, row_text(opened, "name")),
         .is_child = name[0] != '\0' && strstr(row_text(opened, "children"), name) != NULL};
-    json_decref(opened);
-    arena_wipe(&scratch);
-    arena_fini(&scratch);
     return likeness;
 }
 
@@ -255,7 +252,7 @@ enum status rights_find_envelopes(struct rights_search *search, const struct con
                                   const char *relative)
 {
     struct keys keys = {.has_relative = false};
-    struct buf held = {0};
+    SCOPED_BUF held = {0};
     enum status status = make_keys(search, cost, relative, &keys);
     scan(search, &keys, &held);
     struct held *all = (struct held *)(void *)held.data;
@@ -273,6 +270,5 @@ enum status rights_find_envelopes(struct rights_search *search, const struct con
         }
     }
     hand_over(search, all, n);
-    buf_fini(&held);
     return status;
 }

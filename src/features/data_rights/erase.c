@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/envelopes/erasure.h"
 #include "core/store/internal.h"
@@ -17,7 +18,7 @@
 
 void rights_put_plan(const struct rights_found *found, struct buf *out)
 {
-    json_t *plan = json_array();
+    json_auto_t *plan = json_array();
     for (const struct rights_record *one = found->records; one < found->records + found->n; one++) {
         if (!one->is_chosen) {
             continue;
@@ -36,10 +37,8 @@ void rights_put_plan(const struct rights_found *found, struct buf *out)
                                               "author", one->author, "form", one->form, "envelopes",
                                               envelopes, "devices", devices));
     }
-    char *text = json_dumps(plan, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(plan, JSON_COMPACT);
     buf_puts(out, text);
-    free(text);
-    json_decref(plan);
 }
 
 /* Adds the ops that end it to the record. False: it is no longer as the manager saw it. */
@@ -124,7 +123,7 @@ static const char *name_posting_part(const struct posting *posting, size_t i, st
  */
 static enum status strike_removed_posting(struct store *store, const char *by, const json_t *record)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct posting posting;
     struct verdict verdict;
     enum status status = OK;
@@ -146,7 +145,6 @@ static enum status strike_removed_posting(struct store *store, const char *by, c
                 NULL, NULL, &verdict);
         }
     }
-    arena_fini(&arena);
     return status;
 }
 
@@ -171,7 +169,7 @@ static json_t *make_body(const char *by, const char *station, const json_t *plan
 enum status rights_erase(struct store *store, const char *by, const char *station, const char *plan,
                          struct rights_erased *out)
 {
-    json_t *records = json_loads(plan, 0, NULL);
+    json_auto_t *records = json_loads(plan, 0, NULL);
     instant now = store->env->wall(store->env->ctx);
     size_t n = json_array_size(records);
     enum status status = n > 0 ? OK : ERR_CONFLICT;
@@ -191,7 +189,6 @@ enum status rights_erase(struct store *store, const char *by, const char *statio
         status = people_enter(store, NULL, OP_PERSON_ERASE, make_body(by, station, records), NULL,
                               NULL, &verdict);
     }
-    json_decref(records);
     return status;
 }
 
@@ -205,8 +202,8 @@ static void accept_erasure(struct application *a)
 /* They could not be sent any more, and staff would be asked to ring instead. */
 static void withdraw_messages(struct store *store)
 {
-    struct arena arena = {0};
-    struct buf names = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF names = {0};
     struct query *query = db_query(
         store->db,
         "SELECT DISTINCT n.topic, n.ref FROM notification n JOIN envelope e ON e.op = n.envelope_op"
@@ -221,8 +218,6 @@ static void withdraw_messages(struct store *store)
     for (size_t i = 0; i < names.len / sizeof *all; i += 2) {
         notification_withdraw(store, all[i], all[i + 1]);
     }
-    buf_fini(&names);
-    arena_fini(&arena);
 }
 
 static void apply_erasure(struct application *a)

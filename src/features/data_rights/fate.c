@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "core/domain/booking_sql.h"
 #include "core/domain/booking_status.h"
 #include "core/domain/request.h"
@@ -96,7 +97,7 @@ static enum rights_fate find_of_booking(struct store *store, int64_t op, instant
     if (!query_next(query)) {
         return FATE_CLOSED;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     enum rights_fate fate = FATE_CANCELLED;
     if (booking_status_of(query_text(query, 1)) == BOOKING_STATUS_CHECKED_IN) {
         const struct series *series = retired_find_bookable(store, query_text(query, 2), &arena);
@@ -105,7 +106,6 @@ static enum rights_fate find_of_booking(struct store *store, int64_t op, instant
         add_ending(endings, OP_CANCEL, json_pack("{ss}", "ticket", query_text(query, 0)));
     }
     query_end(query);
-    arena_fini(&arena);
     return fate;
 }
 

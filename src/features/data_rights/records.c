@@ -129,11 +129,10 @@ static const char *describe(struct ledger_call *call, struct rights_record *reco
 
 static void read_name(struct ledger_call *call, struct rights_record *record)
 {
-    json_t *opened = ledger_open(call, record->op);
+    json_auto_t *opened = ledger_open(call, record->op);
     record->name = LP(call, "%s", row_text(opened, "name"));
     record->salutation = LP(call, "%s", row_text(opened, "address"));
     record->is_relayed = str_equal(row_text(opened, "notify"), "family");
-    json_decref(opened);
 }
 
 #define RECORD_COLUMNS(FIRST, NEXT)                                                                \
@@ -168,12 +167,11 @@ struct rights_record *rights_add_op(struct rights_search *search, int64_t op, co
     record->at = query_int(query, RECORD_COLUMN_AT);
     record->is_posted = query_int(query, RECORD_COLUMN_IS_POSTED) != 0;
     rights_own(search, record->ticket, rights_count(search) - 1);
-    json_t *body = json_loads(query_text(query, RECORD_COLUMN_BODY), 0, NULL);
+    json_auto_t *body = json_loads(query_text(query, RECORD_COLUMN_BODY), 0, NULL);
     const char *station = describe(call, record, body, query_text(query, RECORD_COLUMN_STATION));
     if (call->member->station[0] != '\0' && !str_equal(station, call->member->station)) {
         record->station = LP(call, "%s", station);
     }
-    json_decref(body);
     query_end(query);
     if (complaint_bars(call->store, call->member, record->ticket)) {
         record->is_confidential = true;
@@ -248,9 +246,8 @@ static const char *add_resident(struct rights_search *search)
         erasure_bars_person(call->store, person.id)) {
         return "";
     }
-    json_t *opened = ledger_open(call, person.op);
+    json_auto_t *opened = ledger_open(call, person.op);
     struct person_details details = person_details_take(opened, call->arena);
-    json_decref(opened);
     search->found->name = details.name;
     search->found->phone = phone_dial(details.phone, phone) ? LP(call, "%s", phone) : "";
     search->sex = details.sex;

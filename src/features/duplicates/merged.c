@@ -1,5 +1,6 @@
 #include "features/duplicates/merged.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/request.h"
@@ -96,11 +97,10 @@ static void tell(struct application *a, const char *ticket, const char *kind, co
 
 void merged_tell_group(struct application *a, const char *lead, const char *kind, const char *note)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     for (const struct slip *slip = read_group(a, lead, &arena); slip != NULL; slip = slip->next) {
         tell(a, slip->ticket, kind, note);
     }
-    arena_fini(&arena);
 }
 
 struct query *merged_list_moved(struct application *a)
@@ -168,13 +168,12 @@ static const char *find_shared_event(const struct slip *moved, const struct slip
  * that follows the API's cursor hears of a change only by an event. */
 static void tell_party(struct application *a, const struct slip *other)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct query *row =
         db_query(a->store->db, "SELECT party_name FROM request WHERE op = ?1", "i", other->op);
     const char *name = arena_strdup(&arena, query_next(row) ? query_text(row, 0) : "");
     query_end(row);
     tell(a, other->ticket, a->kind == OP_JOB_FINISH ? JOB_EVENT_ACCEPTED : JOB_EVENT_PASSED, name);
-    arena_fini(&arena);
 }
 
 /* Earlier releases took any message's words for a ready-made note, so a rebuild goes by what the
@@ -303,7 +302,7 @@ static void attend(struct application *a)
     if (!may_move(a) || !has_any_group(a->store)) {
         return;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct slip *moved = copy_slips(
         db_query(a->store->db,
                  SLIPS "r.ticket IN (SELECT ticket FROM ticket_event WHERE turn = ?1"
@@ -324,7 +323,6 @@ static void attend(struct application *a)
             }
         }
     }
-    arena_fini(&arena);
 }
 
 bool merged_has_lost_job(struct store *store, const char *ticket)
@@ -395,7 +393,7 @@ static void heard(struct application *a)
 static enum reason find_own_objection(struct store *store, const char *ticket,
                                       struct request_ties *ties)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct catalogue *catalogue = store_catalogue_locked(store);
     if (!request_ties_read(store, ticket, ties)) {
         return REASON_UNKNOWN_TICKET;
@@ -410,7 +408,6 @@ static enum reason find_own_objection(struct store *store, const char *ticket,
     } else if (ties->is_on_board || request_kind_has_own_course(catalogue, kind, ties->station)) {
         reason = REASON_OWN_COURSE;
     }
-    arena_fini(&arena);
     return reason;
 }
 
@@ -431,12 +428,10 @@ static int measure_urgency(const struct urgency *urgency)
 /* Requests of two kinds each keep their urgency, and lists show only the lead's. */
 static int rank_urgency(struct store *store, const struct request_ties *ties)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct urgency *urgency =
         request_find_urgency(retired_find_request(store, ties->kind, &arena), ties->urgency);
-    int rank = urgency != NULL ? measure_urgency(urgency) : 0;
-    arena_fini(&arena);
-    return rank;
+    return urgency != NULL ? measure_urgency(urgency) : 0;
 }
 
 enum reason merged_find_objection(struct store *store, const char *ticket, const char *into,
@@ -490,13 +485,12 @@ static void decide(struct application *a)
 static const char *pick_urgency(struct store *store, const struct request_ties *lead,
                                 const struct request_ties *duplicate)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct request_kind *kind = retired_find_request(store, lead->kind, &arena);
     const struct urgency *own = kind != NULL ? request_find_urgency(kind, lead->urgency) : NULL;
     const struct urgency *other =
         kind != NULL ? request_find_urgency(kind, duplicate->urgency) : NULL;
     bool is_higher = own != NULL && other != NULL ? other < own : duplicate->due_at < lead->due_at;
-    arena_fini(&arena);
     return is_higher && str_equal(lead->kind, duplicate->kind) ? duplicate->urgency : lead->urgency;
 }
 
@@ -542,7 +536,7 @@ static void keep_earliest_promise(struct application *a, const struct slip *grou
 
 static void apply(struct application *a)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct request_ties lead, duplicate;
     const char *into = row_text(a->body.json, "into");
     if (!is_hub(a->store) || !request_ties_read(a->store, into, &lead) ||
@@ -581,7 +575,6 @@ static void apply(struct application *a)
         }
         tell(a, slip->ticket, op_kind_word(OP_MERGE), "");
     }
-    arena_fini(&arena);
 }
 
 static const struct op_row ops[] = {{OP_MERGE, BY_STAFF, "ticket by", decide, apply}, {0}};

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/request_sql.h"
@@ -39,16 +40,13 @@ static bool opens_an_answer(const struct request_kind *from, const struct reques
 static bool shows_more_than(struct store *store, const char *id, const struct request_kind *to,
                             const json_t *filing, bool is_picked)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct catalogue *catalogue = store_catalogue_locked(store);
     const struct request_kind *from = retired_find_request(store, id, &arena);
-    bool shows_more =
-        !to->is_confidential &&
-        (from == NULL || from->is_confidential ||
-         (!request_is_discreet(catalogue, to) &&
-          (request_is_discreet(catalogue, from) || opens_an_answer(from, to, filing, is_picked))));
-    arena_fini(&arena);
-    return shows_more;
+    return !to->is_confidential && (from == NULL || from->is_confidential ||
+                                    (!request_is_discreet(catalogue, to) &&
+                                     (request_is_discreet(catalogue, from) ||
+                                      opens_an_answer(from, to, filing, is_picked))));
 }
 
 /* Staff confirm only the lead's place. */
@@ -62,11 +60,10 @@ static bool shows_more(struct store *store, const char *lead, const struct reque
                  " FROM request r JOIN op o ON o.n = r.op WHERE " MERGED_GROUP("?1"),
                  "s", lead);
     while (query_next(row)) {
-        json_t *filing = json_loads(query_text(row, 2), 0, NULL);
+        json_auto_t *filing = json_loads(query_text(row, 2), 0, NULL);
         bool is_confirmed = is_picked && str_equal(query_text(row, 3), lead);
         shows = shows || shows_more_than(store, query_text(row, 0), to, filing, is_confirmed) ||
                 shows_more_than(store, query_text(row, 1), to, filing, is_confirmed);
-        json_decref(filing);
     }
     return shows;
 }
@@ -120,7 +117,7 @@ static bool is_picked(const struct application *a)
 static instant find_due(struct application *a, const struct request_ties *ties,
                         const struct urgency *urgency)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct catalogue *catalogue = store_catalogue_locked(a->store);
     const struct station *station = catalogue_find_station(catalogue, ties->station);
     if (station == NULL || ties->due_at == 0) {
@@ -149,7 +146,6 @@ static instant find_due(struct application *a, const struct request_ties *ties,
                            due_at < catalogue_due(catalogue, station, &former->term, a->judged_at));
     bool is_new_limit = is_stricter || query_int(row, 0) == 0;
     query_end(row);
-    arena_fini(&arena);
     return is_new_limit ? due_at : ties->due_at;
 }
 
@@ -199,17 +195,15 @@ static void pick_place(struct application *a)
                                  "SELECT " REQUEST_BODY
                                  " FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
                                  "s", a->body.ticket);
-    json_t *filing = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
+    json_auto_t *filing = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
     query_end(row);
-    char *text = json_object_set_new(filing, "picked", json_integer(1)) == 0
-                     ? json_dumps(filing, JSON_COMPACT)
-                     : NULL;
+    SCOPED_FREE char *text = json_object_set_new(filing, "picked", json_integer(1)) == 0
+                                 ? json_dumps(filing, JSON_COMPACT)
+                                 : NULL;
     if (text != NULL) {
         db_run(a->store->db, "UPDATE request SET corrected_body = ?2 WHERE ticket = ?1", "ss",
                a->body.ticket, text);
     }
-    free(text);
-    json_decref(filing);
 }
 
 /* Staff can note an arrival only while the work has not begun. */

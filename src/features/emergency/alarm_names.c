@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/alarms.h"
 #include "core/i18n/msg/counter.h"
@@ -27,14 +28,13 @@ static const char *make_key(struct arena *arena, const char *station, const char
 static void put_origin(struct store *store, const char *id, struct buf *body, size_t *written)
 {
     const struct station *station = catalogue_find_station(store_catalogue_locked(store), id);
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     for (enum lang lang = 0; station != NULL && lang < LANG_COUNT; lang++) {
         put_name(body, written, make_key(&arena, id, "name", lang), text_in(station->name, lang));
         put_name(body, written, make_key(&arena, id, "area", lang), text_in(station->area, lang));
         put_name(body, written, make_key(&arena, id, "address", lang),
                  text_in(station->address, lang));
     }
-    arena_fini(&arena);
 }
 
 const char *alarm_names_show(const struct member *member, const char *station, enum lang lang)

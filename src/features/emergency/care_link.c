@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
@@ -15,9 +16,8 @@
 static void submit(struct store *store, enum op_kind kind, const char *key, json_t *body,
                    instant now)
 {
-    char *text = json_dumps(body, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
     due_submit(store, kind, key, now, text, now);
-    free(text);
     json_decref(body);
 }
 
@@ -130,7 +130,7 @@ void care_link_share_taking(struct store *store, const struct due_row *due, inst
 void care_link_adopt_checks(struct store *store, instant now)
 {
     struct care_file file;
-    json_t *bodies = json_array();
+    json_auto_t *bodies = json_array();
     struct query *row =
         db_query(store->db,
                  "SELECT w.ref, w.station, w.member, w.at FROM response_word w"
@@ -155,5 +155,4 @@ void care_link_adopt_checks(struct store *store, instant now)
         json_t *body = json_array_get(bodies, i);
         submit(store, OP_REACH, row_text(body, "ref"), json_incref(body), now);
     }
-    json_decref(bodies);
 }

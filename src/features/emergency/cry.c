@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "core/domain/passed.h"
 #include "core/i18n/msg/alarms.h"
 #include "core/i18n/msg/intake.h"
@@ -36,7 +37,7 @@ bool cry_lacks_reader(struct store *store, const struct alarm *alarm, const stru
         (member->station[0] != '\0' && !str_equal(member->station, alarm->station))) {
         return false;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     size_t room = member_list(store, alarm->station, NULL, 0);
     struct member *members = arena_array(&arena, room + 1, sizeof *members);
     size_t n = member_list(store, alarm->station, members, room);
@@ -44,7 +45,6 @@ bool cry_lacks_reader(struct store *store, const struct alarm *alarm, const stru
     for (size_t i = 0; !has_reader && i < n && i < room; i++) {
         has_reader = alarm_may_answer(store, alarm, &members[i]);
     }
-    arena_fini(&arena);
     return !has_reader;
 }
 

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/inferred.h"
 #include "core/domain/passed.h"
@@ -24,7 +25,7 @@
 
 static size_t read_all(struct query *query, struct arena *arena, struct alarm **out)
 {
-    struct buf rows = {0};
+    SCOPED_BUF rows = {0};
     struct alarm alarm;
     while (query_next(query)) {
         alarm_row_read(query, &alarm);
@@ -32,7 +33,6 @@ static size_t read_all(struct query *query, struct arena *arena, struct alarm **
     }
     size_t n = rows.len / sizeof alarm;
     *out = n > 0 ? memcpy(arena_array(arena, n, sizeof alarm), rows.data, rows.len) : NULL;
-    buf_fini(&rows);
     return n;
 }
 
@@ -97,12 +97,9 @@ static bool is_danger(const struct request_kind *kind, const char *id)
 
 bool life_is_reported(const struct catalogue *catalogue, const char *body)
 {
-    json_t *json = catalogue != NULL && body != NULL ? json_loads(body, 0, NULL) : NULL;
-    bool is_so =
-        json != NULL && is_danger(catalogue_find_request(catalogue, row_text(json, "request")),
-                                  row_text(json, "urgency"));
-    json_decref(json);
-    return is_so;
+    json_auto_t *json = catalogue != NULL && body != NULL ? json_loads(body, 0, NULL) : NULL;
+    return json != NULL && is_danger(catalogue_find_request(catalogue, row_text(json, "request")),
+                                     row_text(json, "urgency"));
 }
 
 #define REPORT_ROW                                                                                 \
@@ -150,7 +147,7 @@ static struct alarm make_alarm(struct store *store, const struct op *op,
 {
     struct kiosk_row kiosk;
     struct alarm alarm = {.raised_at = at, .due_at = at + ALARM_SOS_MINUTES * (instant)MINUTE_S};
-    json_t *body = json_loads(op->body, 0, NULL);
+    json_auto_t *body = json_loads(op->body, 0, NULL);
     alarm.due_at = due_at > at && due_at < alarm.due_at ? due_at : alarm.due_at;
     hex_encode(op->id.bytes, sizeof op->id.bytes, alarm.id);
     TAKE(alarm.ticket, report->ticket);
@@ -158,7 +155,6 @@ static struct alarm make_alarm(struct store *store, const struct op *op,
     TAKE(alarm.station, query_kiosk(store, report->kiosk, &kiosk) ? kiosk.station : "");
     TAKE(alarm.raised_by, name_reporter(body));
     life_words_fill(store, report, &alarm);
-    json_decref(body);
     return alarm;
 }
 
@@ -193,7 +189,7 @@ static bool was_danger(const struct application *a, const struct request_kind *k
 static bool is_own_danger(struct store *store, const struct life_report *report,
                           struct arena *arena)
 {
-    json_t *body = json_loads(report->body, 0, NULL);
+    json_auto_t *body = json_loads(report->body, 0, NULL);
     const struct request_kind *kind = retired_find_request(store, report->kind, arena);
     bool is_so = is_danger(kind, report->urgency);
     if (str_equal(row_text(body, "request"), report->kind)) {
@@ -203,7 +199,6 @@ static bool is_own_danger(struct store *store, const struct life_report *report,
                              : is_so && is_danger(kind, row_text(body, "urgency")) &&
                                    !str_equal(row_text(body, "via"), "sensor");
     }
-    json_decref(body);
     return is_so;
 }
 
@@ -308,7 +303,7 @@ static void raise_by_timer(struct store *store, const struct op *op,
  */
 static void run_held(struct store *store, const struct due_row *due, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct alarm *known = NULL;
     struct life_report report = {0};
     struct op op = {.body = "{}"};
@@ -332,7 +327,6 @@ static void run_held(struct store *store, const struct due_row *due, instant now
         raise_by_timer(store, &op, &report, now);
     }
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
-    arena_fini(&arena);
 }
 
 static void raise_after_upgrade(struct store *store, const char *lead, struct arena *arena,
@@ -351,8 +345,8 @@ static void raise_after_upgrade(struct store *store, const char *lead, struct ar
 /* Nobody is rung for a request that a member has in hand, or that is more than a day old. */
 static void run_upgrade(struct store *store, const struct due_row *due, instant now)
 {
-    struct arena arena = {0};
-    struct buf leads = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF leads = {0};
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
     struct query *row =
         db_query(store->db,
@@ -367,14 +361,12 @@ static void run_upgrade(struct store *store, const struct due_row *due, instant 
     for (size_t at = 0; is_hub(store) && at < leads.len; at += strlen(leads.data + at) + 1) {
         raise_after_upgrade(store, leads.data + at, &arena, now);
     }
-    buf_fini(&leads);
-    arena_fini(&arena);
 }
 
 static void raise_at_kiosk(struct store *store, const struct op *op, enum op_kind kind,
                            const struct verdict *verdict)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct life_report report;
     if (!is_hub(store) && kind == OP_FILE && verdict->is_danger &&
         read_report(
@@ -383,7 +375,6 @@ static void raise_at_kiosk(struct store *store, const struct op *op, enum op_kin
         struct alarm alarm = make_alarm(store, op, &report, verdict->judged_at, verdict->due_at);
         add(store, &alarm);
     }
-    arena_fini(&arena);
 }
 
 /* ---- moves ---- */
@@ -463,14 +454,13 @@ static bool is_with_taker(struct application *a, const struct alarm *alarm)
 /* The effect cannot know who had the request before, so the verdict records that its taker did. */
 static bool passes_from_taker(struct application *a)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct alarm *alarms = NULL;
     bool is_so = false;
     for (size_t i = life_list(a->store, a->body.ticket, &arena, &alarms); i-- > 0;) {
         bool is_hers = a->kind == OP_TRANSFER && str_equal(alarms[i].taken_by, a->body.by);
         is_so = is_so || (is_awaited(&alarms[i]) && (is_hers || is_with_taker(a, &alarms[i])));
     }
-    arena_fini(&arena);
     return is_so;
 }
 
@@ -557,7 +547,7 @@ static void follow_correction(struct application *a, struct arena *arena)
 
 static void after_apply(struct application *a)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     if (may_raise(a->kind)) {
         raise_at_hub(a, &arena);
     } else if (may_move(a->kind) && passed_measure_system(a->body.by) == 0) {
@@ -576,7 +566,6 @@ static void after_apply(struct application *a)
         a->kind == OP_EDIT_BACK || a->kind == OP_EDIT_BEGIN || a->kind == OP_EDIT_END) {
         hide_discreet(a->store, &arena);
     }
-    arena_fini(&arena);
 }
 
 size_t life_list_moved(struct application *a, struct arena *arena, struct alarm **out)
@@ -591,7 +580,7 @@ size_t life_list_moved(struct application *a, struct arena *arena, struct alarm 
 static void describe_request(struct store *store, const char *ticket,
                              const struct request_kind *kind, struct buf *out)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct alarm *alarms = NULL;
     (void)kind;
     if (life_list(store, ticket, &arena, &alarms) > 0 && alarms[0].closed_at == 0 &&
@@ -599,7 +588,6 @@ static void describe_request(struct store *store, const char *ticket,
         put_text(out, "danger", alarms[0].what[LANG_ZH]);
         put_text(out, "danger_en", alarms[0].what[LANG_EN]);
     }
-    arena_fini(&arena);
 }
 
 static const struct due_kind due[] = {

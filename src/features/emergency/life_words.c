@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
 #include "core/i18n/msg/intake.h"
@@ -113,8 +114,8 @@ static struct text say_where(const struct catalogue *catalogue, const struct req
 
 void life_words_fill(struct store *store, const struct life_report *report, struct alarm *alarm)
 {
-    struct arena arena = {0};
-    json_t *body = json_loads(report->body, 0, NULL);
+    SCOPED_ARENA arena = {0};
+    json_auto_t *body = json_loads(report->body, 0, NULL);
     const json_t *answers = json_object_get(body, "fields");
     const struct request_kind *kind = retired_find_request(store, report->kind, &arena);
     /* Staff may have given it another kind than that of the form. */
@@ -128,8 +129,6 @@ void life_words_fill(struct store *store, const struct life_report *report, stru
     set_words(alarm->where, !text_is_empty(charge) ? charge
                                                    : say_where(store_catalogue_locked(store), form,
                                                                answers, report->grid, &arena));
-    json_decref(body);
-    arena_fini(&arena);
 }
 
 void life_words_hide(struct alarm *alarm)

@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "core/store/ops/replica.h"
@@ -214,7 +215,7 @@ void press_place_later(struct application *a, const char *alarm, instant after)
     if (!alarm_find(a->store, alarm, &joined) || joined.kind[0] != '\0' || is_ringing(&joined)) {
         return;
     }
-    struct buf rows = {0};
+    SCOPED_BUF rows = {0};
     struct alarm_press *presses = NULL;
     size_t n = list_presses(a->store, alarm, &rows, &presses);
     for (size_t i = 0; i < n; i++) {
@@ -223,14 +224,13 @@ void press_place_later(struct application *a, const char *alarm, instant after)
             place(a->store, &pressed, a->n);
         }
     }
-    buf_fini(&rows);
 }
 
 /* ---- replication ---- */
 
 void press_put(struct store *store, const char *alarm, struct buf *out)
 {
-    struct buf rows = {0};
+    SCOPED_BUF rows = {0};
     struct alarm_press *presses = NULL;
     size_t n = list_presses(store, alarm, &rows, &presses);
     for (size_t i = 0; i < n; i++) {
@@ -239,7 +239,6 @@ void press_put(struct store *store, const char *alarm, struct buf *out)
         put_int(out, "withdrawn", presses[i].is_withdrawn);
         buf_puts(out, i + 1 == n ? "}]" : "}");
     }
-    buf_fini(&rows);
 }
 
 /* The hub may have yet to hear of this kiosk's taking or end, and will then place the later presses
@@ -286,7 +285,7 @@ static void merge_joined(struct store *store, const struct alarm *here, instant 
 /* The hub will find the alarm taken or ended, so these presses must ring on here meanwhile. */
 static void place_unheard(struct store *store, const struct alarm *joined)
 {
-    struct buf rows = {0};
+    SCOPED_BUF rows = {0};
     struct alarm_press *presses = NULL;
     size_t n = list_presses(store, joined->id, &rows, &presses);
     for (size_t i = 0; i < n; i++) {
@@ -295,7 +294,6 @@ static void place_unheard(struct store *store, const struct alarm *joined)
             place(store, &pressed, presses[i].op);
         }
     }
-    buf_fini(&rows);
 }
 
 void press_merge(struct store *store, const struct alarm *told, const json_t *body)

@@ -151,9 +151,8 @@ static const char *wards_words(struct ledger_call *call, const struct ward *ward
 
 static struct person_details details_of(struct ledger_call *call, const struct person *person)
 {
-    json_t *sealed = ledger_open(call, person->op);
+    json_auto_t *sealed = ledger_open(call, person->op);
     struct person_details details = person_details_take(sealed, call->arena);
-    json_decref(sealed);
     if (details.name[0] == '\0') {
         details.name = people_number_words(person, call->lang, call->arena);
     }

@@ -1,6 +1,7 @@
 /* What happens to open alarms when a member is not there after all: her account has ended or
  * moved, or she has taken an alarm at a hub without a channel and does not arrive. With a channel,
  * the ladder follows a taking. */
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/emergency/alarm.h"
@@ -78,12 +79,11 @@ static void after_live_apply(struct application *a)
         hex_encode(a->body.op.bytes, OP_ID_SIZE, id);
         await_arrival(a->store, id, a->store->env->wall(a->store->env->ctx));
     } else if (a->kind == OP_TAKE && a->verdict.is_danger && !watch_has_channels(a->store)) {
-        struct arena arena = {0};
+        SCOPED_ARENA arena = {0};
         struct alarm *alarms = NULL;
         for (size_t i = life_list_moved(a, &arena, &alarms); i-- > 0;) {
             await_arrival(a->store, alarms[i].id, a->store->env->wall(a->store->env->ctx));
         }
-        arena_fini(&arena);
     }
 }
 

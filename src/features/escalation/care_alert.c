@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
@@ -60,7 +61,7 @@ enum care_alert_change care_alert_check(struct store *store, const char *person,
 /* The ids are read first, because checking changes the table. */
 static bool check_each(struct store *store, struct query *query, instant now)
 {
-    struct buf ids = {0};
+    SCOPED_BUF ids = {0};
     char station[KIOSK_ID_SIZE];
     bool has_new = false;
     while (query_next(query)) {
@@ -71,7 +72,6 @@ static bool check_each(struct store *store, struct query *query, instant now)
         enum care_alert_change change = care_alert_check(store, ids.data + at, now, station);
         has_new = has_new || change == CARE_ALERT_NEW || change == CARE_ALERT_KNOCKED;
     }
-    buf_fini(&ids);
     return has_new;
 }
 

@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "core/content/catalogue/presence.h"
 #include "core/i18n/msg/alarms.h"
 #include "core/i18n/msg/care.h"
@@ -162,18 +163,17 @@ static void send_questions(const struct message_context *context, bool only_evac
 
 void care_news_send_returns(struct store *store, const char *station, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct message_context context = message_begin(store, &arena, station, now);
     if (second_of_instant(now) >= ASK_FROM_S &&
         escalation_after_quiet(context.settings, now) <= now) {
         send_questions(&context, false);
     }
-    arena_fini(&arena);
 }
 
 void care_news_send_response(struct store *store, const char *station, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct message_context context = message_begin(store, &arena, station, now);
     const struct response *on = response_find_on(store, context.catalogue, station);
     instant at = response_read(store, station, OP_RESPOND, "").at;
@@ -193,5 +193,4 @@ void care_news_send_response(struct store *store, const char *station, instant n
     if (second_of_instant(now) >= ASK_FROM_S) {
         send_questions(&context, true);
     }
-    arena_fini(&arena);
 }

@@ -1,5 +1,6 @@
 /* Tells staff who are not looking at a screen of alarms and of routine news. The feature has no ops
  * of its own: it listens to those of the others. */
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/domain/passed.h"
@@ -93,7 +94,7 @@ static void hear_photo(struct application *a, instant now)
 /* Completing a claim has added a reply to its wish (features/wall/course.c). */
 static void hear_gift(struct application *a, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct incident wish;
     char number[NUMBER_SHOWN_SIZE];
     struct query *row = db_query(
@@ -109,7 +110,6 @@ static void hear_gift(struct application *a, instant now)
             arena_printf(&arena, "%s · %s", text_get(context.settings->lang, MSG_WALL_DESK_GIFT),
                          number));
     }
-    arena_fini(&arena);
 }
 
 static void hear_lapse(struct application *a, instant now)

@@ -146,14 +146,13 @@ static struct text name_of_sight(const struct request_kind *kind, const char *wh
                                  const char *body, struct arena *arena)
 {
     struct text name = {"", ""};
-    json_t *filing = what[0] != '\0' ? json_loads(body, 0, NULL) : NULL;
+    json_auto_t *filing = what[0] != '\0' ? json_loads(body, 0, NULL) : NULL;
     for (size_t i = 0; i < kind->fields_len && text_is_empty(name); i++) {
         const struct field *field = &kind->fields[i];
         if (field->class == FIELD_CLASS_OPEN && field_find_option(field, what) != NULL) {
             name = filed_option_name(filing, field, what, arena);
         }
     }
-    json_decref(filing);
     return name;
 }
 

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/escalation/job_standing.h"
@@ -62,7 +63,7 @@ static const char *make_key(struct store *store, const char *ticket, struct aren
 
 static void plan_reminder(struct store *store, const char *ticket, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     instant at = 0;
     const char *key = make_key(store, ticket, &arena, &at);
     if (key[0] != '\0') {
@@ -70,7 +71,6 @@ static void plan_reminder(struct store *store, const char *ticket, instant now)
                "INSERT INTO due(kind, key, at) VALUES(?1, ?2, ?3) ON CONFLICT DO NOTHING", "ssi",
                JOB_BACK_DUE, key, at > now ? at : now);
     }
-    arena_fini(&arena);
 }
 
 void job_back_attend(struct store *store, const struct due_row *due, instant now)
@@ -82,7 +82,7 @@ void job_back_attend(struct store *store, const struct due_row *due, instant now
 
 void job_back_run(struct store *store, const struct due_row *due, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     instant at = 0;
     const char *ticket = arena_strndup(&arena, due->key, strcspn(due->key, "/"));
     if (str_equal(due->key, make_key(store, ticket, &arena, &at))) {
@@ -94,5 +94,4 @@ void job_back_run(struct store *store, const struct due_row *due, instant now)
                due->key);
         plan_reminder(store, ticket, now); /* The key also changes when a wrong time is reached. */
     }
-    arena_fini(&arena);
 }

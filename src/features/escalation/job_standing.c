@@ -1,5 +1,6 @@
 #include "features/escalation/job_standing.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/jobs.h"
 #include "core/i18n/passed_words.h"
@@ -20,7 +21,7 @@ static enum party_told parse_told(const char *state)
 
 struct party_reach party_find_reach(struct store *store, const struct job *job)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct party_reach best = {PARTY_NO_WAY, 0};
     struct query *row = db_query(
         store->db, "SELECT state, state_at" JOB_MESSAGES " AND state <> 'withdrawn' ORDER BY id",
@@ -29,7 +30,6 @@ struct party_reach party_find_reach(struct store *store, const struct job *job)
         enum party_told told = parse_told(query_text(row, 0));
         best = told > best.told ? (struct party_reach){told, query_int(row, 1)} : best;
     }
-    arena_fini(&arena);
     return best;
 }
 
@@ -55,10 +55,9 @@ struct job_return job_back_find(struct store *store, const char *ticket, struct 
 
 static struct job_return find_due_return(struct store *store, const char *ticket, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct job job;
     struct job_return back = job_back_find(store, ticket, &arena, &job);
-    arena_fini(&arena);
     return back.at <= now ? back : (struct job_return){JOB_WHY_NONE, 0};
 }
 

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
@@ -559,7 +560,7 @@ static instant look(struct store *store, const char *topic, const char *ref, str
 
 void ladder_run(struct store *store, const struct due_row *due, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char *topic = arena_strdup(&arena, due->key), *ref = strchr(topic, '/');
     instant next_at = 0;
     if (ref != NULL) {
@@ -572,7 +573,6 @@ void ladder_run(struct store *store, const struct due_row *due, instant now)
         db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind,
                due->key);
     }
-    arena_fini(&arena);
 }
 
 /* ---- waking ---- */
@@ -677,8 +677,8 @@ static void adopt_alarm(struct store *store, const char *id, struct arena *arena
 
 void ladder_adopt(struct store *store, instant now)
 {
-    struct arena arena = {0};
-    struct buf ids = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF ids = {0};
     struct query *query = db_query(
         store->db,
         "SELECT a.id FROM alarm a WHERE a.closed_at = 0 AND a.raised_at <> 0 AND NOT EXISTS"
@@ -699,6 +699,4 @@ void ladder_adopt(struct store *store, instant now)
                        " AND EXISTS (SELECT 1 FROM care_alert c WHERE c.station = l.ref)"
                        " ORDER BY l.ref",
                        "s", INCIDENT_CARE));
-    buf_fini(&ids);
-    arena_fini(&arena);
 }

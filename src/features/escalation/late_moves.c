@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/register.h"
 #include "core/i18n/text.h"
@@ -30,7 +31,7 @@ static bool concerns(const struct care_move *move, const char *station)
 
 static void remind(struct store *store, const struct due_row *due, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct care_move *moves = NULL;
     const char *station = due->key + strcspn(due->key, "/");
     station += station[0] == '/';
@@ -58,7 +59,6 @@ static void remind(struct store *store, const struct due_row *due, instant now)
                                        text_number(&arena, CARE_MOVE_LATE_DAYS)));
         due_set(store, due->kind, due->key, now + WEEK_S);
     }
-    arena_fini(&arena);
 }
 
 static void after_live_apply(struct application *a)

@@ -1,6 +1,7 @@
 /* Makes a request and its alarm (features/emergency/life.h) one incident for staff. A move of the
  * request wakes the alarm's ladder. A member who takes or ends the alarm has taken the request, and
  * her arrival begins the work, so the hub makes those moves for her. */
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
@@ -19,13 +20,12 @@ enum { AT_ONCE = 2 };
 static void move_request(struct store *store, const struct alarm *alarm, enum op_kind kind,
                          const char *member, instant now)
 {
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     buf_printf(&body, "{\"ticket\":\"%s\"", alarm->ticket);
     put_text(&body, "by", member);
     put_text(&body, "alarm", alarm->id);
     buf_putc(&body, '}');
     due_submit(store, kind, alarm->id, now, body.data, now);
-    buf_fini(&body);
 }
 
 static bool is_in_state(struct store *store, const char *ticket, enum request_state state)
@@ -38,7 +38,7 @@ static bool is_in_state(struct store *store, const char *ticket, enum request_st
  * take its other alarms, to which nobody has said that she is going. */
 static void follow_alarm(struct store *store, const struct alarm *alarm, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct alarm *group = NULL;
     struct member member;
     bool is_taken = alarm->taken_at != 0 && !alarm->is_by_link;
@@ -47,7 +47,6 @@ static void follow_alarm(struct store *store, const struct alarm *alarm, instant
     for (size_t i = 0; i < n; i++) {
         has_others = has_others || (group[i].closed_at == 0 && !str_equal(group[i].id, alarm->id));
     }
-    arena_fini(&arena);
     if (has_others || !member_find(store, is_taken ? alarm->taken_by : alarm->closed_by, &member) ||
         !member.is_active || !alarm_may_have_request(store, alarm, &member)) {
         return;
@@ -101,7 +100,7 @@ static void after_live_apply(struct application *a)
     if (a->verdict.is_danger && life_is_hand_over(a->kind) && watch_has_channels(a->store)) {
         ladder_wake_taken(a->store); /* A member has handed over all her requests. */
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct alarm *alarms = NULL;
     for (size_t i = life_list_moved(a, &arena, &alarms); i-- > 0;) {
         if (a->kind == OP_FILE) { /* Its alarm may have come ahead, and been taken already. */
@@ -112,7 +111,6 @@ static void after_live_apply(struct application *a)
                                                                          alarms[i].id);
         }
     }
-    arena_fini(&arena);
 }
 
 static const struct due_kind due[] = {{DUE_REQUEST, run, due_run_by}, {0}};

@@ -5,6 +5,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
@@ -102,7 +103,7 @@ static void send_alone(const struct message_context *context, const char *ticket
 void news_add_request(struct store *store, enum news_kind kind, const char *ticket, int64_t event,
                       instant happened_at, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct incident incident;
     if (happened_at > notification_restored_at(store) &&
         incident_read(store, REACH_REQUEST, ticket, &arena, &incident)) {
@@ -127,13 +128,12 @@ void news_add_request(struct store *store, enum news_kind kind, const char *tick
             queue_event(&context, &news);
         }
     }
-    arena_fini(&arena);
 }
 
 void news_add_outcome(struct store *store, const char *word, const char *ticket, int64_t event,
                       instant happened_at, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct incident incident;
     if (happened_at > notification_restored_at(store) &&
         incident_read(store, REACH_REQUEST, ticket, &arena, &incident)) {
@@ -147,13 +147,12 @@ void news_add_outcome(struct store *store, const char *word, const char *ticket,
                                  .happened_at = happened_at,
                                  .data = message_data(&context, &incident)});
     }
-    arena_fini(&arena);
 }
 
 void news_add_trouble(struct store *store, const struct kiosk_row *kiosk, const char *trouble,
                       instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct message_context context = message_begin(store, &arena, kiosk->station, now);
     struct event news = {.kind = NEWS_KIOSK,
                          .ref = arena_printf(&arena, "%s/%s", kiosk->id, trouble),
@@ -167,7 +166,6 @@ void news_add_trouble(struct store *store, const struct kiosk_row *kiosk, const 
     json_object_set_new(news.data, "trouble", json_string(trouble));
     post_event(&context, &news);
     queue_event(&context, &news);
-    arena_fini(&arena);
 }
 
 /* ---- the bundle ---- */
@@ -364,7 +362,7 @@ static void add_trouble(struct bundle *bundle, const char *ref)
 static void gather(struct bundle *bundle)
 {
     struct store *store = bundle->context.store;
-    json_t *listed = json_object();
+    json_auto_t *listed = json_object();
     struct query *query = db_query(
         store->db,
         "SELECT kind, ref FROM staff_news WHERE station = ?1 AND at > ?2 ORDER BY kind, at, ref",
@@ -384,7 +382,6 @@ static void gather(struct bundle *bundle)
             json_object_set_new(listed, ref, json_true());
         }
     }
-    json_decref(listed);
 }
 
 /* A bundle is sent once under the same `name` and `at`. */
@@ -478,7 +475,7 @@ static int64_t add_care(struct bundle *bundle)
 
 void news_send_care(struct store *store, const char *station, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct message_context context = message_begin(store, &arena, station, now);
     instant midnight = instant_of_day(day_of_instant(now), 0);
     instant from = escalation_after_quiet(context.settings, midnight + CARE_FROM_S);
@@ -500,7 +497,6 @@ void news_send_care(struct store *store, const char *station, instant now)
         send_bundle(&bundle, arena_printf(&arena, "care_list/%s", station), midnight);
     }
     buf_fini(&bundle.lines);
-    arena_fini(&arena);
 }
 
 void news_send_to_member(const struct message_context *context, const char *name, instant at,
@@ -548,7 +544,7 @@ void news_send_to_managers(const struct message_context *context, const char *na
 
 void news_run(struct store *store, const struct due_row *due, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct message_context context = message_begin(store, &arena, due->key, now);
     instant allowed_at = escalation_after_quiet(context.settings, now);
     if (allowed_at > now) {
@@ -561,5 +557,4 @@ void news_run(struct store *store, const struct due_row *due, instant now)
     db_run(store->db, "DELETE FROM staff_news WHERE station = ?1", "s", due->key);
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
     buf_fini(&bundle.lines);
-    arena_fini(&arena);
 }

@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/phone.h"
 #include "core/domain/request_sql.h"
@@ -248,7 +249,7 @@ static void queue(const struct telling *telling)
 
 void party_tell(struct store *store, const char *ticket, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const char *ids[JOBS_MAX];
     size_t n = 0;
     struct query *row = db_query(store->db,
@@ -266,7 +267,6 @@ void party_tell(struct store *store, const char *ticket, instant now)
             queue(&telling);
         }
     }
-    arena_fini(&arena);
 }
 
 /* ---- the last look before sending ---- */

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/text.h"
@@ -130,7 +131,7 @@ static size_t list_of_last_ladder(struct store *store, const char *topic, const 
 
 void reach_update(struct store *store, const char *topic, const char *ref, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct incident incident;
     if ((str_equal(topic, REACH_ALARM) || str_equal(topic, REACH_REQUEST)) &&
         incident_read(store, topic, ref, &arena, &incident) && !incident.has_alarm &&
@@ -148,7 +149,6 @@ void reach_update(struct store *store, const char *topic, const char *ref, insta
             reach_set(store, REACH_REQUEST, incident.ticket, incident.station, &reach);
         }
     }
-    arena_fini(&arena);
 }
 
 static void update_station(struct store *store, const char *station, struct arena *arena)
@@ -176,10 +176,9 @@ static void update_station(struct store *store, const char *station, struct aren
 void reach_update_ways(struct store *store)
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     for (size_t i = 0; i < catalogue->stations_len; i++) {
         update_station(store, catalogue->stations[i].id, &arena);
         arena_reset(&arena);
     }
-    arena_fini(&arena);
 }

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/phone.h"
 #include "core/staff/member.h"
@@ -191,7 +192,7 @@ struct progress {
 static struct progress find_progress(const struct recipients *recipients)
 {
     struct progress progress = {0};
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct notification_entry *entries = NULL;
     const struct message_context *context = recipients->context;
     size_t n = message_is_rehearsed(context)
@@ -206,7 +207,6 @@ static struct progress find_progress(const struct recipients *recipients)
                 entry->state <= NOTIFICATION_SENT && !entry->is_stalled;
         }
     }
-    arena_fini(&arena);
     return progress;
 }
 

@@ -165,7 +165,7 @@ struct request_gist request_gist_read(struct store *store, const struct incident
                                    "SELECT " REQUEST_BODY
                                    " FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
                                    "s", incident->ticket);
-    json_t *body = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    json_auto_t *body = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
     query_end(query);
     reading.kind = retired_find_request(store, incident->kind, arena);
     reading.filing = body;
@@ -191,7 +191,6 @@ struct request_gist request_gist_read(struct store *store, const struct incident
             reading.gist.has_sealed_place = false;
         }
     }
-    json_decref(body);
     return reading.gist;
 }
 

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
@@ -96,11 +97,10 @@ static bool pass_on(struct store *store, const struct hub_keys *keys, const char
     if (job.to == NULL) {
         return false;
     }
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     job_put_body(store, &job, &body);
     /* The job's id, and with it its link, is the same if a restored hub does this again. */
     due_submit(store, OP_JOB_PASS, ticket, request.raised_at, body.data, now);
-    buf_fini(&body);
     return true;
 }
 
@@ -113,7 +113,7 @@ static bool is_still_arriving(struct store *store, const struct hub_keys *keys, 
 
 bool straight_catch_up(struct store *store, const struct hub_keys *keys, instant now)
 {
-    struct buf tickets = {0};
+    SCOPED_BUF tickets = {0};
     bool has_passed = false;
     if (!route_has_straight(store_catalogue_locked(store), NULL)) {
         return false;
@@ -125,13 +125,11 @@ bool straight_catch_up(struct store *store, const struct hub_keys *keys, instant
         buf_putc(&tickets, '\0');
     }
     for (size_t at = 0; at < tickets.len; at += strlen(tickets.data + at) + 1) {
-        struct arena arena = {0};
+        SCOPED_ARENA arena = {0};
         if (!is_still_arriving(store, keys, tickets.data + at, &arena)) {
             unmark(store, tickets.data + at);
             has_passed = pass_on(store, keys, tickets.data + at, &arena, now) || has_passed;
         }
-        arena_fini(&arena);
     }
-    buf_fini(&tickets);
     return has_passed;
 }

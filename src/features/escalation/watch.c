@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
@@ -74,10 +75,9 @@ static void watch_requests(const struct window *window)
 
 static void remind_of_calls(const struct window *window, const char *station, instant due_at)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct message_context context = message_begin(window->store, &arena, station, window->now);
     care_news_send_calls(&context, due_at, window->from);
-    arena_fini(&arena);
 }
 
 /* Returns the next hour by which calls are due, or `next_at` if that is sooner. */

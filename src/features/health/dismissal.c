@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/internal.h"
 
@@ -29,12 +30,11 @@ json_t *dismissal_read_all(struct store *store)
 
 static void write_all(struct store *store, const json_t *all)
 {
-    char *text = json_dumps(all, JSON_COMPACT | JSON_SORT_KEYS);
+    SCOPED_FREE char *text = json_dumps(all, JSON_COMPACT | JSON_SORT_KEYS);
     db_run(store->db,
            "INSERT INTO meta(key, value) VALUES(?1, ?2)"
            " ON CONFLICT(key) DO UPDATE SET value = excluded.value",
            "ss", META_DISMISSED, text);
-    free(text);
 }
 
 static unsigned find_part(const char *key)
@@ -109,7 +109,7 @@ static void record(struct application *a)
     }
     const char *key = row_text(a->body.json, "warning"),
                *station = row_text(a->body.json, "station");
-    json_t *all = dismissal_read_all(a->store);
+    json_auto_t *all = dismissal_read_all(a->store);
     if (json_object_get(all, key) == NULL) {
         json_object_set_new(all, key, json_object());
     }
@@ -123,7 +123,6 @@ static void record(struct application *a)
         json_object_del(all, key);
     }
     write_all(a->store, all);
-    json_decref(all);
 }
 
 static const struct op_row ops[] = {

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
@@ -161,9 +162,8 @@ static enum reason find_objection(struct application *a, struct arena *arena)
 
 static void decide(struct application *a)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     verdict_set_by_hub(a, is_hub(a->store) ? find_objection(a, &arena) : REASON_NONE);
-    arena_fini(&arena);
 }
 
 /* ---- passing on ---- */
@@ -302,19 +302,18 @@ static void take_step(struct application *a, const struct job *job)
 
 static void apply_step(struct application *a)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct job job;
     if (is_hub(a->store) && job_find(a->store, text_of(a, "op"), &arena, &job) && job.is_current) {
         take_step(a, &job);
     }
-    arena_fini(&arena);
 }
 
 /* ---- stopping ---- */
 
 static void run_stop(struct store *store, const struct due_row *due, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct job job = {.op = 0};
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
     for (bool has_more = true; has_more; arena_reset(&arena)) {
@@ -326,19 +325,17 @@ static void run_stop(struct store *store, const struct due_row *due, instant now
         query_end(row);
         has_more = job_find_current(store, ticket, &arena, &job);
         if (has_more && job_allows(job.state, OP_JOB_STOP, false) && !job_is_live(store, &job)) {
-            struct buf body = {0};
+            SCOPED_BUF body = {0};
             job_put_body(store, &(struct job_body){.ticket = ticket, .job = job.id}, &body);
             due_submit(store, OP_JOB_STOP, job.id, due->at, body.data, now);
-            buf_fini(&body);
         }
     }
-    arena_fini(&arena);
 }
 
 /* New content can bar any job, and a step of staff, such as a change of kind, the request's own. */
 static void watch_bars(struct application *a)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct job job;
     bool is_content = a->kind == OP_PUBLISH || a->kind == OP_EDIT || a->kind == OP_EDIT_BACK ||
                       a->kind == OP_EDIT_BEGIN || a->kind == OP_EDIT_END;
@@ -349,7 +346,6 @@ static void watch_bars(struct application *a)
          job_allows(job.state, OP_JOB_STOP, false) && !job_is_live(a->store, &job))) {
         due_set(a->store, DUE_STOP, "", a->context->arrived_at);
     }
-    arena_fini(&arena);
 }
 
 /* ---- the mechanism ---- */

@@ -26,7 +26,7 @@ static const char *read_open_estate(const struct routed *request)
         db_query(request->store->db,
                  "SELECT " REQUEST_BODY " FROM request r JOIN op o ON o.n = r.op WHERE r.op = ?1",
                  "i", request->op);
-    json_t *body = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
+    json_auto_t *body = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
     query_end(row);
     json_t *answers = json_object_get(body, "fields");
     const char *spot = row_text(body, "spot"), *estate = "";
@@ -38,7 +38,6 @@ static const char *read_open_estate(const struct routed *request)
         estate = spot + strlen("estate/");
     }
     estate = arena_strndup(request->arena, estate, strcspn(estate, "/"));
-    json_decref(body);
     return estate;
 }
 

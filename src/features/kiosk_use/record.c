@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/envelope.h"
 #include "core/store/internal.h"
@@ -63,27 +64,23 @@ static enum status submit(struct store *store, json_t *body, json_t *sealed, int
     struct apply_context context = {.arrived_at = store->env->wall(store->env->ctx)};
     struct envelope envelope;
     struct verdict verdict;
-    struct buf plain = {0};
-    unsigned char *box = NULL;
+    SCOPED_BUF plain = {0};
+    SCOPED_FREE unsigned char *box = NULL;
     enum status status = OK;
     /* The searches may be kept for MISSED_WORDS_DAYS from their own day, but `erase_days` counts
      * from now. So subtract their age, and one more day for the part of today that has passed. */
     int32_t erase_days = MISSED_WORDS_DAYS - 1 - (age_days > 0 ? age_days : 0);
     if (json_array_size(sealed) > 0 && erase_days > 0) {
-        char *list = json_dumps(sealed, JSON_COMPACT);
+        SCOPED_FREE char *list = json_dumps(sealed, JSON_COMPACT);
         buf_printf(&plain, "{\"" MISSED_WORDS_SEALED "\":%s}", list);
-        free(list);
         status = envelope_seal(store, store->env, NULL, &plain, "", &box, &envelope);
         envelope.erase_days = erase_days;
     }
-    char *text = json_dumps(body, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
     if (status == OK) {
         status = store_submit(store, OP_USE_DAY, text, box != NULL ? &envelope : NULL, &context,
                               NULL, &verdict);
     }
-    free(text);
-    free(box);
-    buf_fini(&plain);
     json_decref(body);
     json_decref(sealed);
     return status;

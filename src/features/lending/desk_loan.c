@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
@@ -65,11 +66,10 @@ static bool may_return(struct application *a, const struct thing_said *said)
         return false;
     }
     struct loan_item item = loan_item_read(a->store, said->group, said->thing);
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     bool arrives =
         said->act != THING_LOST &&
         !catalogue_is_for(away_find(a->store, said->thing, &arena).lies_at, said->station);
-    arena_fini(&arena);
     return !item.is_out && (arrives || said->act == (item.is_broken ? THING_BACK : THING_BROKEN));
 }
 
@@ -206,7 +206,7 @@ bool desk_loan_read_act(struct store *store, const struct op_id *id, instant now
         query_end(query);
         return false;
     }
-    json_t *body = json_loads(query_text(query, ACT_COLUMN_BODY), 0, NULL);
+    json_auto_t *body = json_loads(query_text(query, ACT_COLUMN_BODY), 0, NULL);
     out->op = query_int(query, ACT_COLUMN_OP);
     out->kind = (enum op_kind)op_kind_parse(query_text(query, ACT_COLUMN_KIND));
     bool is_of_pc = is_made_at_pc(store, query_text(query, ACT_COLUMN_KIOSK),
@@ -218,7 +218,6 @@ bool desk_loan_read_act(struct store *store, const struct op_id *id, instant now
     (void)str_copy(out->said.group, sizeof out->said.group, row_text(body, "group"));
     (void)str_copy(out->said.thing, sizeof out->said.thing, row_text(body, "thing"));
     out->said.n = (int32_t)row_int(body, "n");
-    json_decref(body);
     if (out->kind == OP_LOAN_EXTEND || out->kind == OP_FORGIVE) {
         read_ticket_act(store, out);
     } else if (out->kind == OP_LEND || out->kind == OP_RETURN) {
@@ -284,12 +283,11 @@ static void reopen_loan(struct application *a, const struct desk_act *act)
 /* The item may count as broken at another station again. */
 static void mark_place(struct store *store, const struct thing_said *said)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const char *lies_at = away_find(store, said->thing, &arena).lies_at;
     if (lies_at[0] != '\0') {
         stock_mark(store, lies_at, said->group);
     }
-    arena_fini(&arena);
 }
 
 static void apply_undo(struct application *a)

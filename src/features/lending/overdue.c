@@ -129,7 +129,7 @@ static bool has_just_looked(struct ledger_call *call, const struct loan *loan)
 
 static void add_borrower(struct ledger_call *call, const struct loan *loan)
 {
-    json_t *person = ledger_open(call, loan->op);
+    json_auto_t *person = ledger_open(call, loan->op);
     const char *phone = row_text(person, "phone");
     if (phone[0] == '\0') {
         ledger_note(call, OUTLINE_INFO, LT(call, MSG_LOANS_NO_PHONE), NULL);
@@ -148,7 +148,6 @@ static void add_borrower(struct ledger_call *call, const struct loan *loan)
                                                  LP(call, OVERDUE_PATH "%s/phone", loan->ticket),
                                                  LT(call, MSG_LOANS_LOOK_SAID))});
     }
-    json_decref(person);
 }
 
 static void add_readers(struct ledger_call *call, const struct loan *loan)

@@ -2,6 +2,7 @@
  * number are messages, because they belong to a language. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/utf8.h"
 #include "base/wipe.h"
 #include "core/i18n/msg/search.h"
@@ -120,6 +121,7 @@ static void blank_numbers(char *text)
 bool missed_words_clean(const char *typed, char out[MISSED_WORDS_SIZE])
 {
     char plain[PLAIN_SIZE] = "";
+    SCOPED_WIPE(plain);
     size_t n = 0;
     make_plain(typed, plain);
     blank_numbers(plain);
@@ -137,6 +139,5 @@ bool missed_words_clean(const char *typed, char out[MISSED_WORDS_SIZE])
         at += bytes;
     }
     out[n] = '\0';
-    wipe_memory(plain, sizeof plain);
     return n >= LEAST_BYTES;
 }

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/envelope.h"
 #include "core/staff/right.h"
@@ -12,17 +13,15 @@
 
 bool missed_words_seal(struct store *store, const char *words, char out[MISSED_WORDS_SEALED_SIZE])
 {
-    struct buf plain = {0};
+    SCOPED_SECRET_BUF plain = {0};
     struct envelope envelope;
-    unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = NULL;
     /* Cleaned words contain nothing that JSON would escape. The spaces hide their length. */
     buf_printf(&plain, "{\"words\":\"%-*s\"}", MISSED_WORDS_SIZE, words);
     bool is_sealed = envelope_seal(store, store->env, NULL, &plain, "", &box, &envelope) == OK;
     if (is_sealed) {
         hex_encode(envelope.box, envelope.box_len, out);
     }
-    free(box);
-    buf_wipe(&plain);
     return is_sealed;
 }
 

@@ -101,7 +101,7 @@ static const char *item_name(const struct builder *builder, const char *id)
 static void add_attached(const struct builder *builder)
 {
     struct ledger_call *call = builder->call;
-    json_t *subjects = copy_list(builder->copy, content_kind_word(CONTENT_SUBJECT));
+    json_auto_t *subjects = copy_list(builder->copy, content_kind_word(CONTENT_SUBJECT));
     bool has_heading = false;
     for (size_t i = 0; i < json_array_size(subjects); i++) {
         const json_t *subject = json_array_get(subjects, i);
@@ -125,7 +125,6 @@ static void add_attached(const struct builder *builder)
                        .label = LT(call, MSG_MISSED_WORDS_DETACH),
                        .deed = publish(call, subject, NULL, LT(call, MSG_MISSED_WORDS_DETACHED))});
     }
-    json_decref(subjects);
 }
 
 static const char *describe(struct ledger_call *call, const struct tally *tally)
@@ -168,8 +167,8 @@ static void show_list(const struct builder *builder)
 static void add_item(struct ledger_call *call, const char *words, const struct search_item *item)
 {
     const char *name = first_line(call, item->title);
-    json_t *subject = json_pack("{ss ss ss ss}", "id", subject_id(call, words), "station",
-                                call->station, "zh", words, "leads_to", item->id);
+    json_auto_t *subject = json_pack("{ss ss ss ss}", "id", subject_id(call, words), "station",
+                                     call->station, "zh", words, "leads_to", item->id);
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_ROW, .label = name, .line = first_line(call, item->line)});
     ledger_add(call,
@@ -178,7 +177,6 @@ static void add_item(struct ledger_call *call, const char *words, const struct s
                    .id = LP(call, "to.%s.%s", content_kind_word(item->kind), item->id),
                    .label = LT(call, MSG_MISSED_WORDS_ATTACH),
                    .deed = publish(call, NULL, subject, LF(call, MSG_MISSED_WORDS_SAID, name))});
-    json_decref(subject);
 }
 
 static void add_dismissal(struct ledger_call *call, const char *words)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/wipe.h"
 #include "core/content/catalogue/errands.h"
@@ -32,11 +33,11 @@ struct use {
 static void add_use(struct buf *uses, struct use use, const json_t *opened, struct arena *arena)
 {
     char words[MISSED_WORDS_SIZE];
+    SCOPED_WIPE(words);
     if (missed_words_clean(json_word(opened, "words"), words)) {
         use.words = arena_strdup(arena, words);
         buf_append(uses, &use, sizeof use);
     }
-    wipe_memory(words, sizeof words);
 }
 
 static json_t *open_sealed(const struct hub_keys *keys, const json_t *hex)
@@ -74,16 +75,14 @@ static void read_uses(const struct ledger_asker *reader, struct arena *arena, st
                           .at = query_int(query, USE_COLUMN_AT),
                           .is_dismissal = query_int(query, USE_COLUMN_IS_DISMISSAL) != 0,
                           .station = arena_strdup(arena, query_text(query, USE_COLUMN_STATION))};
-        json_t *opened = len > 0 ? envelope_open_box(reader->keys, box, len) : NULL;
+        json_auto_t *opened = len > 0 ? envelope_open_box(reader->keys, box, len) : NULL;
         const json_t *sealed = json_object_get(opened, MISSED_WORDS_SEALED);
         add_use(uses, use, opened, arena);
         for (; use.index < json_array_size(sealed) && opened_n < OPENED_MAX; use.index++) {
-            json_t *one = open_sealed(reader->keys, json_array_get(sealed, use.index));
+            json_auto_t *one = open_sealed(reader->keys, json_array_get(sealed, use.index));
             add_use(uses, use, one, arena);
-            json_decref(one);
             opened_n++;
         }
-        json_decref(opened);
     }
 }
 
@@ -112,7 +111,7 @@ static int by_visits(const void *a, const void *b)
  * the station no longer exists. */
 static bool is_answered(const struct catalogue *catalogue, const char *station, const char *words)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     size_t n = 0;
     bool is_so = catalogue_find_station(catalogue, station) == NULL;
     const struct subject *subjects = subjects_read(catalogue, station, &arena, &n);
@@ -124,7 +123,6 @@ static bool is_answered(const struct catalogue *catalogue, const char *station, 
         is_so = strstr(text_in(errands[i]->name, LANG_ZH), words) != NULL ||
                 strstr(text_in(errands[i]->found_by, LANG_ZH), words) != NULL;
     }
-    arena_fini(&arena);
     return is_so;
 }
 
@@ -146,7 +144,7 @@ static const char *find_lacking(const struct catalogue *catalogue, const struct 
 
 struct tally *tally_count(const struct ledger_asker *reader, struct arena *arena, size_t *n)
 {
-    struct buf read = {0};
+    SCOPED_BUF read = {0};
     if (reader->keys != NULL) {
         read_uses(reader, arena, &read);
     }
@@ -177,7 +175,6 @@ struct tally *tally_count(const struct ledger_asker *reader, struct arena *arena
             list[(*n)++] = tally;
         }
     }
-    buf_fini(&read);
     qsort(list, *n, sizeof *list, by_visits);
     return list;
 }

@@ -203,9 +203,8 @@ static const char *find_name(struct ledger_call *call, int64_t op, const char *w
         !member_may(call->member->role, RIGHT_OPEN_REQUEST, &matter)) {
         return NULL;
     }
-    json_t *personal = ledger_open(call, op);
+    json_auto_t *personal = ledger_open(call, op);
     const char *name = arena_strdup(call->arena, row_text(personal, "name"));
-    json_decref(personal);
     return utf8_count(name) >= NAME_LEAST && strstr(words, name) != NULL ? name : NULL;
 }
 

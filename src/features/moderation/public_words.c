@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/envelopes/typed_public.h"
 #include "core/store/internal.h"
@@ -24,7 +25,7 @@ static bool is_on_wall(struct store *store, const char *id, const char *words, s
 
 static instant find_end(struct store *store, int64_t op, instant written_at)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const char *words = typed_public_read(store, op, WORDS, &arena);
     struct query *row =
         db_query(store->db,
@@ -38,7 +39,6 @@ static instant find_end(struct store *store, int64_t op, instant written_at)
                       str_equal(query_text(row, 1), words) ||
                       is_on_wall(store, query_text(row, 0), words, &arena));
     query_end(row);
-    arena_fini(&arena);
     return is_needed ? 0 : written_at;
 }
 

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/neighbours.h"
 #include "core/i18n/phrase.h"
@@ -36,13 +37,12 @@ static enum reason find_objection(struct application *a)
     if (what < 0) {
         return REASON_BAD_BODY;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct strike_target target;
     bool is_there =
         !is_hub(a->store) ||
         strike_find(a->store, (enum strike_what)what, a->body.station,
                     row_text(a->body.json, "ref"), row_text(a->body.json, "part"), &arena, &target);
-    arena_fini(&arena);
     return is_there ? REASON_NONE : REASON_EDITED_MEANWHILE;
 }
 
@@ -77,7 +77,7 @@ static void strike_copies(struct store *store, const char *ticket, const char *w
 
 static void strike_posting(struct application *a, const char *id, const char *part)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct posting posting;
     if (posting_find(a->store, id, &arena, &posting)) {
         struct text *words = NULL;
@@ -100,7 +100,6 @@ static void strike_posting(struct application *a, const char *id, const char *pa
             posting_write(a->store, &posting);
         }
     }
-    arena_fini(&arena);
 }
 
 static void strike_offer(struct application *a, const char *id, const char *part)

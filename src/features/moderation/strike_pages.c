@@ -44,11 +44,10 @@ static const char *read_words(struct ledger_call *call, int64_t op, int kind)
             call, words,
             text_said(call->lang, typed_read_op(call->store, keys, op, name, call->arena).text));
     }
-    json_t *personal = ledger_open(call, op);
+    json_auto_t *personal = ledger_open(call, op);
     if (kind != OP_ADD_WORDS) { /* Its "note" is a recording. */
         words = join(call, words, row_text(personal, "note"));
     }
-    json_decref(personal);
     call->page.has_opened = true;
     return words;
 }

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/right.h"
 #include "core/store/envelopes/open_envelope.h"
@@ -88,7 +89,7 @@ static bool has_just_rebooked(struct application *a, const char *ticket)
  * wall posting closes the linked requests there (features/wall/course.c). */
 static void follow_events(struct application *a)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct query *row = db_query(a->store->db,
                                  "SELECT e.ticket, t.kind FROM ticket_event e CROSS JOIN ticket t"
                                  " ON t.number = e.ticket WHERE e.turn BETWEEN ?1 AND ?2"
@@ -101,7 +102,6 @@ static void follow_events(struct application *a)
             heard_record(a->store, ticket, TERMS_ALL, a->context->arrived_at);
         }
     }
-    arena_fini(&arena);
 }
 
 /* ---- new and changed bookings ---- */
@@ -193,7 +193,7 @@ static void note_rest_of_call(struct application *a)
 {
     const char *station = row_text(a->body.json, "to");
     struct member member;
-    struct concerned_row *rows = NULL;
+    SCOPED_FREE struct concerned_row *rows = NULL;
     if (station[0] == '\0') {
         return;
     }
@@ -212,7 +212,6 @@ static void note_rest_of_call(struct application *a)
             note_call(a, rows[i].ticket);
         }
     }
-    free(rows);
 }
 
 static void note_telling(struct application *a)
@@ -233,7 +232,7 @@ static void note_telling(struct application *a)
 static void pass_own_calls(struct application *a)
 {
     struct member to;
-    struct concerned_row *rows = NULL;
+    SCOPED_FREE struct concerned_row *rows = NULL;
     if (!member_find(a->store, a->body.to, &to)) {
         return;
     }
@@ -243,7 +242,6 @@ static void pass_own_calls(struct application *a)
             heard_pass_call(a->store, rows[i].ticket, to.id);
         }
     }
-    free(rows);
 }
 
 /* ---- operations on an existing ticket ---- */
@@ -335,10 +333,9 @@ void showings_catch_up(struct store *store, const struct hub_keys *keys)
         " AND t.kind = 'request' AND e.contact IS NULL AND e.box IS NOT NULL",
         "i", since);
     while (query_next(row)) {
-        json_t *person = envelope_open(store, keys, query_int(row, 1), NULL);
+        json_auto_t *person = envelope_open(store, keys, query_int(row, 1), NULL);
         db_run(store->db, "UPDATE holder_terms SET is_relayed = ?2 WHERE ticket = ?1", "si",
                query_text(row, 0), (int64_t)str_equal(row_text(person, "notify"), "neighbour"));
-        json_decref(person);
     }
     store_meta_int_set(store, META_UNSORTED, 0);
 }

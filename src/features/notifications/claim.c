@@ -3,6 +3,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/alarm_link.h"
 #include "core/crypto/phone_code.h"
@@ -201,22 +202,20 @@ static bool put_link(struct claim *claim, const struct row *row, struct buf *out
  * web address that a person has typed can be tapped. */
 static void fill_link(struct claim *claim, struct row *row)
 {
-    struct buf link = {0};
+    SCOPED_BUF link = {0};
     if (!str_equal(row->topic, ROWS_TOPIC_HEALTH)) {
         row->message.text = chat_text_disarm_links(claim->arena, row->message.text);
     }
     if (row->link_alarm[0] != '\0' && put_link(claim, row, &link)) {
         row->message.text = arena_printf(claim->arena, "%s\n%s", row->message.text, link.data);
-        json_t *data = json_loads(row->message.data_json, 0, NULL);
+        json_auto_t *data = json_loads(row->message.data_json, 0, NULL);
         if (json_object_set_new(data, "link", json_string(link.data)) == 0) {
             size_t size = json_dumpb(data, NULL, 0, JSON_COMPACT);
             char *text = arena_alloc(claim->arena, size + 1);
             json_dumpb(data, text, size, JSON_COMPACT);
             row->message.data_json = text;
         }
-        json_decref(data);
     }
-    buf_fini(&link);
 }
 
 /* The id follows from the key and the channel, so it is the same after a restore too. */
@@ -540,7 +539,7 @@ instant notification_next_due(struct store *store)
     if (next == 0) {
         return 0;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct channel *channels = NULL;
     size_t n = channel_list(store, NULL, &arena, &channels);
     for (size_t i = 0; i < n; i++) {
@@ -557,6 +556,5 @@ instant notification_next_due(struct store *store)
             }
         }
     }
-    arena_fini(&arena);
     return next;
 }

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/personal.h"
 #include "core/crypto/phone_code.h"
@@ -19,7 +20,7 @@ static const char *name_day(struct arena *arena, instant now)
 
 enum code_text_state code_text_find_state(struct store *store, const char *station, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     enum code_text_state state = CODE_TEXT_NO_CHANNEL;
     struct query *query =
         db_query(store->db,
@@ -33,7 +34,6 @@ enum code_text_state code_text_find_state(struct store *store, const char *stati
         bool has_room = 2 * query_int(query, 1) < query_int(query, 0);
         state = has_room && state != CODE_TEXT_USED_UP ? CODE_TEXT_READY : CODE_TEXT_USED_UP;
     }
-    arena_fini(&arena);
     return state;
 }
 
@@ -42,7 +42,7 @@ bool code_text_queue(struct store *store, const struct hub_keys *keys, const cha
 {
     unsigned char box[BOX_SIZE];
     char hex[2 * BOX_SIZE + 1];
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     if (!phone_is_mobile(phone)) {
         return false;
     }
@@ -59,9 +59,7 @@ bool code_text_queue(struct store *store, const struct hub_keys *keys, const cha
                                    .template_name = CODE_TEXT_TOPIC,
                                    .happened_at = sent_at,
                                    .expires_at = sent_at + PHONE_CODE_MINUTES * (instant)MINUTE_S};
-    bool is_queued = notification_add(store, &message, sent_at) > 0;
-    arena_fini(&arena);
-    return is_queued;
+    return notification_add(store, &message, sent_at) > 0;
 }
 
 const char *code_text_open(const struct hub_keys *keys, const char *data, struct arena *arena)

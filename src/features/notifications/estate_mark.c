@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/scope.h"
 #include "core/store/internal.h"
 #include "features/notifications/sealed.h"
 
@@ -30,11 +31,9 @@ const struct estate *estate_mark_open(struct store *store, const struct hub_keys
 
 static const char *escape(struct arena *arena, const char *text)
 {
-    struct buf quoted = {0};
+    SCOPED_BUF quoted = {0};
     buf_put_json(&quoted, text);
-    const char *inside = arena_strndup(arena, quoted.data + 1, quoted.len - 2);
-    buf_fini(&quoted);
-    return inside;
+    return arena_strndup(arena, quoted.data + 1, quoted.len - 2);
 }
 
 const char *estate_mark_replace(struct arena *arena, const char *text, const struct estate *estate,

@@ -1,6 +1,7 @@
 #include "features/notifications/pace_phone.h"
 
 #include "base/later.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/phone_mark.h"
 #include "features/notifications/code_text.h"
@@ -26,10 +27,9 @@ void channel_count_message(struct store *store, const struct hub_keys *keys,
                            const struct channel *channel, const struct messaging_message *message,
                            instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     pace_note_try(store, channel, 0, pace_phone_target(keys, message, &arena), NOTIFICATION_ROUTINE,
                   now);
-    arena_fini(&arena);
 }
 
 /* The requests to the phone ?1 for other rows than ?2 that are about the record ?3, ?4. */
@@ -44,7 +44,7 @@ bool pace_phone_is_double(struct store *store, const struct phone_request *reque
     if (str_equal(request->topic, CHANNEL_TEST_TOPIC)) {
         return false;
     }
-    struct arena scratch = {0};
+    SCOPED_ARENA scratch = {0};
     bool is_double = false;
     struct query *query = db_query(
         store->db,
@@ -58,7 +58,6 @@ bool pace_phone_is_double(struct store *store, const struct phone_request *reque
         is_double = variables_say_the_same(query_text(query, 0), query_text(query, 1), &scratch);
     }
     query_end(query);
-    arena_fini(&scratch);
     return is_double;
 }
 
@@ -148,8 +147,6 @@ static struct phone_turn find_turn(struct store *store, const struct channel *ch
 struct phone_turn pace_phone_find_turn(struct store *store, const struct channel *channel,
                                        const struct phone_request *request, instant now)
 {
-    struct arena scratch = {0};
-    struct phone_turn turn = find_turn(store, channel, request, &scratch, now);
-    arena_fini(&scratch);
-    return turn;
+    SCOPED_ARENA scratch = {0};
+    return find_turn(store, channel, request, &scratch, now);
 }

@@ -66,10 +66,9 @@ static void show_list(struct ledger_call *call)
 
 static void show_number(struct ledger_call *call, const struct member *member, const char *path)
 {
-    json_t *opened = ledger_open(call, staff_phone_op(call->store, member->id));
+    json_auto_t *opened = ledger_open(call, staff_phone_op(call->store, member->id));
     ledger_fact(call, LT(call, MSG_STAFF_PHONE_NUMBER),
                 text_phone(call->arena, row_text(opened, "phone")));
-    json_decref(opened);
     ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
                                            .id = "phone.change",
                                            .icon = "pen",

@@ -1,6 +1,7 @@
 /* Adding rows to the outbox, choosing their channel, ending them and deleting them. */
 #include "features/notifications/rows.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/phone.h"
 #include "features/notifications/code_text.h"
@@ -319,7 +320,7 @@ void rows_announce(struct store *store, int64_t row, instant now)
     if (!query_next(query)) {
         return;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const char *topic = arena_strdup(&arena, query_text(query, 0));
     const char *ref = arena_strdup(&arena, query_text(query, 1));
     query_end(query);
@@ -328,7 +329,6 @@ void rows_announce(struct store *store, int64_t row, instant now)
             store->mechanisms[m]->notified(store, topic, ref, now);
         }
     }
-    arena_fini(&arena);
 }
 
 void rows_announce_channels(struct store *store, instant now)

@@ -5,6 +5,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/access.h"
 #include "core/staff/envelope.h"
@@ -63,13 +64,12 @@ const char *sealed_read_estate(struct store *store, const struct hub_keys *keys,
 static enum status seal(struct store *store, json_t *secret, unsigned char **box,
                         struct envelope *out)
 {
-    struct buf plain = {0};
+    SCOPED_SECRET_BUF plain = {0};
     char *text = json_dumps(secret, JSON_COMPACT);
     buf_puts(&plain, text);
     enum status status =
         envelope_seal(store, store->env, &contact_cost_least, &plain, "", box, out);
     xfree_wiped(text, plain.len);
-    buf_wipe(&plain);
     release_wiped(secret);
     return status;
 }
@@ -80,17 +80,15 @@ enum status sealed_submit(struct store *store, enum op_kind kind, json_t *body, 
     struct apply_context context = {.arrived_at = store->env->wall(store->env->ctx),
                                     .by_staff = true};
     struct envelope envelope;
-    unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = NULL;
     enum status status = secret != NULL ? seal(store, secret, &box, &envelope) : OK;
-    char *text = json_dumps(body, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
     if (status == OK && text == NULL) {
         status = ERR_PARSE;
     } else if (status == OK) {
         status =
             store_submit(store, kind, text, box != NULL ? &envelope : NULL, &context, NULL, out);
     }
-    free(text);
-    free(box);
     json_decref(body);
     return status;
 }
@@ -105,13 +103,11 @@ bool sealed_record_use(struct store *store, const char *station, const char *top
                        struct arena *arena)
 {
     struct access access = {.kind = OP_READ};
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     buf_puts(&body, "{\"by\":\"hub\"");
     put_text(&body, "station", station);
     put_text(&body, "path", arena_printf(arena, "messages/about/%s/%s", topic, ref));
     buf_putc(&body, '}');
-    bool is_recorded =
-        str_copy(access.body, sizeof access.body, body.data) && access_record(store, &access) == OK;
-    buf_fini(&body);
-    return is_recorded;
+    return str_copy(access.body, sizeof access.body, body.data) &&
+           access_record(store, &access) == OK;
 }

@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/phone.h"
 #include "core/staff/member.h"
@@ -28,11 +29,11 @@ enum status staff_phone_set(struct store *store, const char *member, const char 
                             struct verdict *out)
 {
     char dialled[PHONE_SIZE] = "";
+    SCOPED_WIPE(dialled);
     if (phone[0] != '\0' && !(phone_is_national(phone) && phone_dial(phone, dialled))) {
         return ERR_PARSE;
     }
     json_t *secret = phone[0] != '\0' ? json_pack("{ss}", "phone", dialled) : NULL;
-    keys_wipe(dialled, sizeof dialled);
     return sealed_submit(store, OP_STAFF_PHONE, json_pack("{ss}", "member", member), secret, out);
 }
 

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/messages.h"
 #include "core/i18n/text.h"
@@ -12,14 +13,13 @@ enum { VARIABLES_MAX = 8, TRIAL_LASTS_S = 15 * MINUTE_S };
 const struct message_template *trial_template(struct store *store, const char *channel,
                                               enum messaging_way way)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct message_template *template = NULL;
     for (size_t i = 0; (template = template_at(i)) != NULL; i++) {
         if (channel_template_id(store, channel, way, template->name, &arena) != NULL) {
             break;
         }
     }
-    arena_fini(&arena);
     return template;
 }
 
@@ -83,8 +83,8 @@ void trial_queue(struct application *a, const struct channel *channel)
     const struct message_template *template =
         is_provider ? trial_template(a->store, channel->id, way) : NULL;
     char key[2 * OP_ID_SIZE + 1];
-    struct arena arena = {0};
-    struct buf variables = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF variables = {0};
     struct messaging_message message = trial_message(template, now, &arena);
     hex_encode(a->op->id.bytes, sizeof a->op->id.bytes, key);
     put_variables(&message, &variables);
@@ -104,6 +104,4 @@ void trial_queue(struct application *a, const struct channel *channel)
                                        .happened_at = a->judged_at,
                                        .expires_at = a->judged_at + TRIAL_LASTS_S},
                 channel->id, now);
-    buf_fini(&variables);
-    arena_fini(&arena);
 }

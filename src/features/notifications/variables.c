@@ -20,7 +20,7 @@ struct given {
 
 static struct given read_given(const char *json, struct arena *arena)
 {
-    json_t *pairs = json_loads(json, 0, NULL);
+    json_auto_t *pairs = json_loads(json, 0, NULL);
     struct given given = {.arena = arena, .n = json_array_size(pairs)};
     given.pairs = arena_array(arena, given.n, sizeof *given.pairs);
     for (size_t i = 0; i < given.n; i++) {
@@ -29,7 +29,6 @@ static struct given read_given(const char *json, struct arena *arena)
         given.pairs[i].name = arena_strdup(arena, name != NULL ? name : "");
         given.pairs[i].value = arena_strdup(arena, value != NULL ? value : "");
     }
-    json_decref(pairs);
     return given;
 }
 

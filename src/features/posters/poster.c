@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
 #include "core/content/catalogue/discreet.h"
@@ -170,10 +171,9 @@ static enum reason object_to_add(struct application *a)
     if (!has_right(a, poster.station)) {
         return REASON_NO_RIGHT;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     bool is_known = poster_name_place(store_catalogue(a->store), poster.station, poster.spot,
                                       LANG_ZH, &arena) != NULL;
-    arena_fini(&arena);
     return is_known && !poster_find_at(a->store, poster.station, poster.spot, &other)
                ? REASON_NONE
                : REASON_NOT_ALLOWED_NOW;

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/call_back_sql.h"
@@ -29,18 +30,15 @@
 
 static const char *read_title(struct ledger_call *call, const char *ticket, const char *kind)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     buf_puts(&text, "{\"ticket\":\"\"");
     matter_put_title(call->store, call->member, ticket, kind, &text);
     buf_putc(&text, '}');
-    json_t *object = json_loads(text.data, 0, NULL);
+    json_auto_t *object = json_loads(text.data, 0, NULL);
     const json_t *title = json_object_get(object, "title");
-    const char *label = arena_strdup(
+    return arena_strdup(
         call->arena,
         text_in((struct text){row_text(title, "zh"), row_text(title, "en")}, call->lang));
-    json_decref(object);
-    buf_fini(&text);
-    return label;
 }
 
 /* SQL that selects the open requests assigned to the staff member ?1, and the requests for which
@@ -253,14 +251,12 @@ static void entitle_note(struct ledger_call *call, struct work *work)
     }
     bool may_open = member_matter(call->store, call->member, work->id, &matter) &&
                     member_may(call->member->role, RIGHT_OPEN_REQUEST, &matter);
-    json_t *person = may_open ? ledger_open(call, query_int(row, 0)) : NULL;
-    json_t *filing = json_loads(query_text(row, 2), 0, NULL);
+    json_auto_t *person = may_open ? ledger_open(call, query_int(row, 0)) : NULL;
+    json_auto_t *filing = json_loads(query_text(row, 2), 0, NULL);
     const char *words = jot_cut_words(person, call->arena);
     work->label = words[0] != '\0' ? words
                                    : jot_say_author(call->store, filing, query_int(row, 1),
                                                     call->lang, call->arena);
-    json_decref(filing);
-    json_decref(person);
     query_end(row);
 }
 

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/offer.h"
 #include "features/publishing/leftover.h"
@@ -16,9 +17,8 @@ static bool is_stopped(const json_t *copy, const struct thing *record)
 static void add_holders(json_t *names, const json_t *pieces)
 {
     for (size_t i = 0; i < json_array_size(pieces); i++) {
-        json_t *piece = json_loads(json_string_value(json_array_get(pieces, i)), 0, NULL);
+        json_auto_t *piece = json_loads(json_string_value(json_array_get(pieces, i)), 0, NULL);
         json_object_set_new(names, json_word(piece, "of"), json_true());
-        json_decref(piece);
     }
 }
 
@@ -112,16 +112,14 @@ void completion_request(struct store *store, const struct publication_row *row,
     if (undoing == NULL) {
         return;
     }
-    json_t *request = json_pack("{s:s, s:o, s:b}", "station", row->station, "undoing", undoing,
-                                "is_taken_back", is_latest_decision);
-    char *text = json_dumps(request, JSON_COMPACT);
+    json_auto_t *request = json_pack("{s:s, s:o, s:b}", "station", row->station, "undoing", undoing,
+                                     "is_taken_back", is_latest_decision);
+    SCOPED_FREE char *text = json_dumps(request, JSON_COMPACT);
     db_run(store->db,
            "INSERT INTO meta(key, value) VALUES(" REQUEST_KEY ", ?2)"
            " ON CONFLICT(key) DO UPDATE SET value = excluded.value",
            "ss", row->id, text);
     due_set(store, DUE_COMPLETION, row->id, FIRST_OF_ALL);
-    free(text);
-    json_decref(request);
 }
 
 json_t *completion_take_request(struct store *store, const char *id)
@@ -163,18 +161,16 @@ static void add_kept_tiles(const struct mechanism *const *features, const json_t
                            const json_t *after, json_t *leftovers)
 {
     for (size_t i = 0; i < json_array_size(pieces); i++) {
-        json_t *piece = json_loads(json_string_value(json_array_get(pieces, i)), 0, NULL);
+        json_auto_t *piece = json_loads(json_string_value(json_array_get(pieces, i)), 0, NULL);
         const json_t *tile = json_object_get(piece, "value");
         const json_t *menu = json_object_get(after, json_word(piece, "of"));
         bool is_tile = copy_is_of_kind(json_word(piece, "of"), "menu") && menu != NULL &&
                        json_array_size(json_object_get(piece, "path")) == 1;
-        json_t *offer = is_tile ? offer_find(features, after, tile) : NULL;
+        json_auto_t *offer = is_tile ? offer_find(features, after, tile) : NULL;
         const struct thing thing = {"menu", json_word(menu, "id"), json_word(tile, "id"), ""};
         if (offer != NULL && copy_holder(after, &thing) == NULL) {
             leftover_add(leftovers, after, &(struct edit){thing, NULL, tile}, LEFTOVER_ERROR);
         }
-        json_decref(offer);
-        json_decref(piece);
     }
 }
 
@@ -210,9 +206,8 @@ void completion_submit(struct store *store, const struct due_row *due, const cha
     for (size_t i = 0; i < json_array_size(edits); i++) {
         json_object_del(json_array_get(edits, i), "was");
     }
-    json_t *body = json_pack("{s:s, s:s, s:o}", "op", due->key, "station", station, "edits", edits);
-    char *text = json_dumps(body, JSON_COMPACT);
+    json_auto_t *body =
+        json_pack("{s:s, s:s, s:o}", "op", due->key, "station", station, "edits", edits);
+    SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
     due_submit(store, OP_EDIT_END, due->key, due->at, text, now);
-    free(text);
-    json_decref(body);
 }

@@ -1,5 +1,6 @@
 #include "features/publishing/edit_op.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/parsed_rows.h"
 #include "core/content/diff/editable.h"
@@ -47,10 +48,8 @@ json_t *edit_op_widen_content(struct store *store, json_t *own, const json_t *ed
 
 json_t *edit_op_read_content(struct store *store, const char *station, const json_t *edits)
 {
-    json_t *own = publication_read_content(store, station);
-    json_t *copy = edit_op_widen_content(store, own, edits);
-    json_decref(own);
-    return copy;
+    json_auto_t *own = publication_read_content(store, station);
+    return edit_op_widen_content(store, own, edits);
 }
 
 static bool has_rank(struct store *store, const struct member *member, const json_t *edits)
@@ -152,8 +151,8 @@ struct edit_outcome edit_op_work_out(struct application *a, const json_t *copy, 
 static enum reason judge_whole(struct application *a, const struct member *member, json_t *copy,
                                const json_t *wanted)
 {
-    struct arena arena = {0};
-    json_t *after = json_copy(copy);
+    SCOPED_ARENA arena = {0};
+    json_auto_t *after = json_copy(copy);
     tile_order_prepare(after, wanted);
     json_auto_t *prepared = json_copy(after);
     bool fits = true;
@@ -163,7 +162,7 @@ static enum reason judge_whole(struct application *a, const struct member *membe
             fits && (edit_is_stale_size(prepared, wanted, &edit) ||
                      edit_merge(&(struct merge){.rule = MERGE_YIELD}, after, &edit) == EDIT_FITS);
     }
-    json_t *edits =
+    json_auto_t *edits =
         release_complete(a->store->mechanisms, copy, after, day_of_instant(edit_op_now(a)));
     enum reason reason;
     if (!fits) {
@@ -185,9 +184,6 @@ static enum reason judge_whole(struct application *a, const struct member *membe
         a->store->judged.before = json_incref(copy);
         a->store->judged.after = json_incref(after);
     }
-    json_decref(after);
-    json_decref(edits);
-    arena_fini(&arena);
     return reason;
 }
 
@@ -231,13 +227,13 @@ void edit_op_judge(struct application *a)
     } else {
         store_forget_judged(a->store);
         a->store->judged.rows = parsed_rows_create();
-        json_t *copy = edit_op_read_content(a->store, a->body.station, edit_op_member(a, "edits"));
+        json_auto_t *copy =
+            edit_op_read_content(a->store, a->body.station, edit_op_member(a, "edits"));
         if (copy_object(copy, "station", a->body.station) != NULL) {
             judge_edits(a, &member, copy);
         } else {
             verdict_set_by_hub(a, REASON_UNSOUND);
         }
-        json_decref(copy);
     }
 }
 
@@ -255,13 +251,12 @@ void edit_op_judge_back(struct application *a)
     for (size_t i = 0; i < rows.n; i++) {
         const struct publication_row *row = &rows.all[i];
         if (str_equal(row->station, a->body.station) && row->state <= PUBLICATION_IN_FORCE) {
-            json_t *copy = publication_read_content(a->store, row->station);
+            json_auto_t *copy = publication_read_content(a->store, row->station);
             bool may =
                 has_rank(a->store, &member, row->edits) &&
                 (!edits_touch_shared(copy, row->edits) || publication_may(a->store, &member, ""));
             reason =
                 may ? live_guard_judge_turn(a->store, id, true, edit_op_now(a)) : REASON_NO_RIGHT;
-            json_decref(copy);
         }
     }
     publication_rows_fini(&rows);

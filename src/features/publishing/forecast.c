@@ -50,7 +50,7 @@ bool forecast_is_of_hours(const char *name)
 /* All duties of a station are one value, because a dated duty replaces the weekly ones. */
 static void add_rotas(json_t *values, const json_t *copy)
 {
-    json_t *duties = copy_list(copy, "duty");
+    json_auto_t *duties = copy_list(copy, "duty");
     for (size_t i = 0; i < json_array_size(duties); i++) {
         char name[THING_NAME_SIZE];
         const json_t *duty = json_array_get(duties, i);
@@ -60,7 +60,6 @@ static void add_rotas(json_t *values, const json_t *copy)
         }
         json_array_append_new(json_object_get(values, name), make_value(name, duty));
     }
-    json_decref(duties);
 }
 
 /* Returns the value of each timeline that the copy could have, by its name. */
@@ -72,9 +71,8 @@ static json_t *list_values(const json_t *copy)
     json_object_foreach((json_t *)copy, name, object)
     {
         if (copy_is_of_kind(name, "calendar")) {
-            json_t *year = content_object_as_published("calendar", object);
+            json_auto_t *year = content_object_as_published("calendar", object);
             json_object_set_new(years, name, make_value(name, year));
-            json_decref(year);
         } else if (is_programme(name) || copy_is_of_kind(name, "change") ||
                    (copy_is_of_kind(name, "notice") && notice_has_effect(object))) {
             json_object_set_new(values, name, make_value(name, object));

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/editable.h"
 #include "core/content/diff/privacy.h"
@@ -38,10 +39,9 @@ static enum reason judge_object(struct store *store, const struct thing *thing,
     if (family_of(thing) == NULL) {
         return REASON_NONE;
     }
-    json_t *marks = read_marks(store, thing);
+    json_auto_t *marks = read_marks(store, thing);
     struct privacy_loss loss =
         privacy_find_loss(marks, copy_object(before, thing->kind, thing->id), object);
-    json_decref(marks);
     return loss.kind == PRIVACY_KEPT ? REASON_NONE : REASON_NO_RIGHT;
 }
 
@@ -79,10 +79,9 @@ json_t *guard_filter(struct store *store, const json_t *edits, const json_t *bef
         if (is_allowed && family_of(&edit.thing) != NULL) {
             char name[THING_NAME_SIZE];
             thing_name(&edit.thing, name);
-            json_t *after = json_pack("{s:O*}", name, object);
+            json_auto_t *after = json_pack("{s:O*}", name, object);
             (void)edit_apply(after, &edit);
             is_allowed = judge_object(store, &edit.thing, before, after) == REASON_NONE;
-            json_decref(after);
         }
         if (is_allowed) {
             edit_append(allowed, &edit);
@@ -144,8 +143,8 @@ void guard_keep_retired(struct application *a, const struct thing *thing, const 
         return;
     }
     struct store *store = a->store;
-    struct arena arena = {0};
-    json_t *object = json_copy((json_t *)copy_object(before, thing->kind, thing->id));
+    SCOPED_ARENA arena = {0};
+    json_auto_t *object = json_copy((json_t *)copy_object(before, thing->kind, thing->id));
     if (json_object_get(object, "urgencies") != NULL && shares_title(before, object)) {
         json_object_set_new(object, "confidential", json_true());
         json_object_set(object, "shown", json_object_get(object, "name"));
@@ -156,8 +155,6 @@ void guard_keep_retired(struct application *a, const struct thing *thing, const 
                            row + 1);
     }
     retired_keep(store, &(struct content_row){thing->kind, thing->id, row});
-    json_decref(object);
-    arena_fini(&arena);
 }
 
 void guard_remember(struct application *a, const struct thing *thing, const json_t *before,
@@ -170,18 +167,16 @@ void guard_remember(struct application *a, const struct thing *thing, const json
     if (family_of(thing) == NULL) {
         return;
     }
-    json_t *marks = read_marks(store, thing);
+    json_auto_t *marks = read_marks(store, thing);
     privacy_add_marks(marks, copy_object(before, thing->kind, thing->id));
     privacy_add_marks(marks, copy_object(after, thing->kind, thing->id));
-    char *text = json_dumps(marks, JSON_COMPACT | JSON_SORT_KEYS);
+    SCOPED_FREE char *text = json_dumps(marks, JSON_COMPACT | JSON_SORT_KEYS);
     db_run(store->db, "DELETE FROM content_privacy WHERE family = ?1 AND id = ?2", "ss",
            family_of(thing), thing->id);
     if (json_object_size(marks) > 0) {
         db_run(store->db, "INSERT INTO content_privacy(family, id, marks) VALUES(?1, ?2, ?3)",
                "sss", family_of(thing), thing->id, text);
     }
-    free(text);
-    json_decref(marks);
 }
 
 json_t *guard_read_marks(struct store *store)

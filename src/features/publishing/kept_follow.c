@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/groups.h"
 #include "core/content/diff/edit_merge.h"
@@ -29,9 +30,8 @@ size_t kept_find_entry(const json_t *list, const char *name)
 
 static void undo_row(json_t *copy, const struct publication_row *row)
 {
-    json_t *inverse = edits_inverse(row->edits);
+    json_auto_t *inverse = edits_inverse(row->edits);
     json_decref(edits_merge(copy, inverse));
-    json_decref(inverse);
 }
 
 /* A large edit carries only the digest of its base. This undoes publications, the newest first,
@@ -39,15 +39,13 @@ static void undo_row(json_t *copy, const struct publication_row *row)
 static json_t *find_base(const struct edit *edit, struct publication_rows others,
                          const json_t *before)
 {
-    json_t *copy = json_copy((json_t *)before);
+    json_auto_t *copy = json_copy((json_t *)before);
     for (size_t r = others.n; r-- > 0 && edit_fit(copy, edit) != EDIT_FITS;) {
         if (others.all[r].state == PUBLICATION_IN_FORCE) {
             undo_row(copy, &others.all[r]);
         }
     }
-    json_t *base = edit_fit(copy, edit) == EDIT_FITS ? copy_get(copy, &edit->thing) : NULL;
-    json_decref(copy);
-    return base;
+    return edit_fit(copy, edit) == EDIT_FITS ? copy_get(copy, &edit->thing) : NULL;
 }
 
 /* Returns the content as the row's author saw it, as far as the edits tell. The caller owns it. */
@@ -60,9 +58,8 @@ static json_t *make_drafted(const struct publication_row *row, struct publicatio
         if (!edit_is_shortened(&edit)) {
             (void)copy_set(copy, &edit.thing, edit.was);
         } else {
-            json_t *base = find_base(&edit, others, before);
+            json_auto_t *base = find_base(&edit, others, before);
             (void)copy_set(copy, &edit.thing, base);
-            json_decref(base);
         }
     }
     return copy;
@@ -132,9 +129,8 @@ static bool update_piece(json_t *piece, const json_t *drafted, const json_t *las
 
 static void append_piece(json_t *texts, const json_t *piece)
 {
-    char *text = json_dumps(piece, JSON_COMPACT | JSON_SORT_KEYS);
+    SCOPED_FREE char *text = json_dumps(piece, JSON_COMPACT | JSON_SORT_KEYS);
     json_array_append_new(texts, json_string(text));
-    free(text);
 }
 
 /* A tile that was added meanwhile has gone with its target, although no edit names it. */
@@ -152,10 +148,10 @@ static void append_later_tiles(json_t *texts, const struct publication_row *row,
                                         json_word(menu, "id"), json_word(tile, "id"), ""};
             if (copy_holder(before, &thing) != NULL && copy_holder(after, &thing) == NULL &&
                 edits_find(row->edits, &thing) == json_array_size(row->edits)) {
-                json_t *piece = json_pack("{s:s, s:[s], s:O, s:o}", "of", name, "path", KEY_ORDER,
-                                          "value", tile, "after", name_neighbours(tiles, i));
+                json_auto_t *piece =
+                    json_pack("{s:s, s:[s], s:O, s:o}", "of", name, "path", KEY_ORDER, "value",
+                              tile, "after", name_neighbours(tiles, i));
                 append_piece(texts, piece);
-                json_decref(piece);
             }
         }
     }
@@ -168,13 +164,12 @@ static json_t *update_pieces(const json_t *texts, const json_t *earlier, const j
     json_t *updated = json_array();
     for (size_t i = 0; i < json_array_size(texts); i++) {
         const char *text = kept_name_entry(json_array_get(texts, i));
-        json_t *piece = json_place(earlier, text) < 0 ? json_loads(text, 0, NULL) : NULL;
+        json_auto_t *piece = json_place(earlier, text) < 0 ? json_loads(text, 0, NULL) : NULL;
         if (piece == NULL) {
             json_array_append(updated, json_array_get(texts, i));
         } else if (update_piece(piece, drafted, lasting)) {
             append_piece(updated, piece);
         }
-        json_decref(piece);
     }
     return updated;
 }
@@ -195,13 +190,12 @@ void kept_follow(const struct publication_row *row, struct publication_rows othe
             drafted = make_drafted(row, others, before);
             lasting = make_lasting(row, others, before);
         }
-        json_t *updated = update_pieces(
+        json_auto_t *updated = update_pieces(
             texts, json_object_get(copy_holder(before, &kept), kept.key), drafted, lasting);
         if (is_first) {
             append_later_tiles(updated, row, before, lasting, after);
         }
         (void)copy_set(after, &kept, json_array_size(updated) > 0 ? updated : NULL);
-        json_decref(updated);
     }
     json_decref(drafted);
     json_decref(lasting);

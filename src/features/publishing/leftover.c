@@ -10,9 +10,9 @@ static const char *const reason_words[] = {LEFTOVER_REASON_LIST(WORD)};
 void leftover_add(json_t *leftovers, const json_t *copy, const struct edit *edit,
                   enum leftover_reason reason)
 {
-    json_t *current = copy_get(copy, &edit->thing);
-    json_t *wanted = edit_merge_value(&(struct merge){.rule = MERGE_PREVAIL, .is_for_editor = true},
-                                      edit, current);
+    json_auto_t *current = copy_get(copy, &edit->thing);
+    json_auto_t *wanted = edit_merge_value(
+        &(struct merge){.rule = MERGE_PREVAIL, .is_for_editor = true}, edit, current);
     struct edit rest = *edit;
     if (reason != LEFTOVER_GONE && edit->thing.key[0] != '\0') {
         rest = (struct edit){edit->thing, current, reason == LEFTOVER_ENGLISH ? current : wanted};
@@ -23,14 +23,12 @@ void leftover_add(json_t *leftovers, const json_t *copy, const struct edit *edit
         json_object_set_new(json_array_get(leftovers, json_array_size(leftovers) - 1), "why",
                             json_string(reason_words[reason]));
     }
-    json_decref(wanted);
-    json_decref(current);
 }
 
 void leftover_add_copies(json_t *leftovers, const json_t *copy, const json_t *undone,
                          day_number today)
 {
-    json_t *seasons = copy_list(copy, "season");
+    json_auto_t *seasons = copy_list(copy, "season");
     for (size_t s = 0; s < json_array_size(seasons); s++) {
         const json_t *season = json_array_get(seasons, s);
         for (size_t i = 0; i < json_array_size(undone); i++) {
@@ -50,7 +48,6 @@ void leftover_add_copies(json_t *leftovers, const json_t *copy, const json_t *un
             }
         }
     }
-    json_decref(seasons);
 }
 
 enum leftover_reason leftover_read_reason(const json_t *leftovers, size_t i)
@@ -80,14 +77,12 @@ int leftovers_count(const json_t *leftovers)
 
 static bool is_done(const struct edit *edit, enum leftover_reason reason, const json_t *copy)
 {
-    json_t *current = copy_get(copy, &edit->thing);
+    json_auto_t *current = copy_get(copy, &edit->thing);
     /* A change to a list may concern another entry than the one with the old English. */
-    bool is = reason == LEFTOVER_ENGLISH
-                  ? !json_is_array(current) &&
-                        !str_equal(json_word(current, "en"), json_word(edit->now, "en"))
-                  : edit_is_merged(copy, edit);
-    json_decref(current);
-    return is;
+    return reason == LEFTOVER_ENGLISH
+               ? !json_is_array(current) &&
+                     !str_equal(json_word(current, "en"), json_word(edit->now, "en"))
+               : edit_is_merged(copy, edit);
 }
 
 bool leftovers_are_done(const json_t *leftovers, const json_t *copy)

@@ -1,5 +1,6 @@
 #include "features/publishing/live_guard.h"
 
+#include "base/scope.h"
 #include "core/content/diff/copy_catalogue.h"
 #include "core/store/internal.h"
 #include "features/publishing/outcome.h"
@@ -24,7 +25,7 @@ enum reason live_guard_judge_content(struct store *store, const json_t *edits, c
     if (!is_hub(store) || !can_matter(edits)) {
         return REASON_NONE;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct catalogue next;
     struct application trial = {.store = store, .judged_at = now};
     bool loads = copy_load_catalogue(store->mechanisms, after, 0, &arena, &next) == OK;
@@ -34,7 +35,6 @@ enum reason live_guard_judge_content(struct store *store, const json_t *edits, c
             store->mechanisms[m]->judge_load(&trial, &next);
         }
     }
-    arena_fini(&arena);
     return trial.verdict.reason;
 }
 
@@ -44,14 +44,13 @@ static enum reason judge(struct store *store, const json_t *edits, enum merge_ru
     if (!is_hub(store) || !can_matter(edits)) {
         return REASON_NONE;
     }
-    json_t *before = publication_read_all_content(store, NULL);
+    json_auto_t *before = publication_read_all_content(store, NULL);
     struct edit_outcome outcome =
         outcome_work_out((struct outcome_rules){store->mechanisms, store, day_of_instant(now), rule,
                                                 rule != MERGE_UNDO, false},
                          before, edits);
     enum reason reason = live_guard_judge_content(store, edits, outcome.copy, now);
     outcome_fini(&outcome);
-    json_decref(before);
     return reason;
 }
 
@@ -66,9 +65,9 @@ enum reason live_guard_judge_turn(struct store *store, const char *id, bool ends
     enum reason reason = REASON_NONE;
     for (size_t i = 0; reason == REASON_NONE && i < rows.n; i++) {
         if (rows.all[i].state == (ends ? PUBLICATION_IN_FORCE : PUBLICATION_PLANNED)) {
-            json_t *edits = ends ? edits_inverse(rows.all[i].edits) : json_copy(rows.all[i].edits);
+            json_auto_t *edits =
+                ends ? edits_inverse(rows.all[i].edits) : json_copy(rows.all[i].edits);
             reason = judge(store, edits, ends ? MERGE_UNDO : MERGE_YIELD, now);
-            json_decref(edits);
         }
     }
     publication_rows_fini(&rows);

@@ -1,5 +1,6 @@
 #include "features/publishing/outcome.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/edit_groups.h"
 #include "core/content/diff/privacy.h"
@@ -40,8 +41,9 @@ static enum merge_rule choose_rule(struct outcome_rules rules, const struct edit
 static bool keep_privacy(const struct trial *trial, const struct edit *step)
 {
     json_t *copy = trial->outcome.copy, *edits = json_array();
-    json_t *safe = str_equal(step->thing.key, "fields") ? privacy_keep_classes(step->was, step->now)
-                                                        : json_incref((json_t *)step->now);
+    json_auto_t *safe = str_equal(step->thing.key, "fields")
+                            ? privacy_keep_classes(step->was, step->now)
+                            : json_incref((json_t *)step->now);
     int refused = 0;
     edit_append(edits, &(struct edit){step->thing, step->was, safe});
     if (trial->rules.store != NULL) {
@@ -51,7 +53,6 @@ static bool keep_privacy(const struct trial *trial, const struct edit *step)
     if (has_loss) {
         (void)copy_set(copy, &step->thing, refused > 0 ? step->was : safe);
     }
-    json_decref(safe);
     json_decref(edits);
     return has_loss;
 }
@@ -63,7 +64,7 @@ static enum leftover_reason try_edit(struct trial *trial, const struct edit *edi
     if (edit_merge(&merge, copy, edit) == EDIT_IS_GONE) {
         return merge.rule == MERGE_UNDO ? LEFTOVER_NONE : LEFTOVER_GONE;
     }
-    json_t *now = copy_get(copy, &edit->thing);
+    json_auto_t *now = copy_get(copy, &edit->thing);
     struct edit step = {edit->thing, was, now};
     bool is_private = keep_privacy(trial, &step), is_change = !merge_is_same(was, now);
     if (is_change || !merge.has_clash) {
@@ -71,7 +72,6 @@ static enum leftover_reason try_edit(struct trial *trial, const struct edit *edi
         edit_append(trial->outcome.accepted, is_rewritten ? &step : edit);
     }
     json_decref(was);
-    json_decref(now);
     if (is_private) {
         return LEFTOVER_PRIVATE;
     }
@@ -135,9 +135,9 @@ static bool hold_groups(struct trial *trial)
  * that the errors name become keys of `faulty`, which may be NULL. */
 static bool complete(struct trial *trial, json_t *faulty)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct outcome_rules rules = trial->rules;
-    json_t *done =
+    json_auto_t *done =
         release_complete(rules.features, trial->before, trial->outcome.copy, rules.today);
     bool is_checked = trial->earlier != NULL &&
                       json_equal(trial->earlier->checked, trial->before) &&
@@ -153,8 +153,6 @@ static bool complete(struct trial *trial, json_t *faulty)
             json_object_set_new(faulty, problems.all[i].target, json_true());
         }
     }
-    json_decref(done);
-    arena_fini(&arena);
     return is_sound;
 }
 
@@ -210,18 +208,16 @@ static void hold_unsound(struct trial *trial)
 static bool is_large(const struct trial *trial)
 {
     const size_t most = (size_t)3 * EDITS_BYTES_MAX;
-    json_t *inverse = edits_inverse(trial->edits);
-    bool is = edits_measure(trial->rules.features, trial->edits) > most &&
-              edits_measure(trial->rules.features, inverse) > most;
-    json_decref(inverse);
-    return is;
+    json_auto_t *inverse = edits_inverse(trial->edits);
+    return edits_measure(trial->rules.features, trial->edits) > most &&
+           edits_measure(trial->rules.features, inverse) > most;
 }
 
 /* Trying hundreds of groups one by one would stop the hub for minutes. So this holds the edits of
  * the objects that the errors name, or all edits if that does not help. */
 static void hold_faulty(struct trial *trial)
 {
-    json_t *faulty = json_object();
+    json_auto_t *faulty = json_object();
     for (bool has_held = true; has_held && !complete(trial, faulty);) {
         has_held = false;
         for (int is_all = 0; !has_held && is_all <= 1; is_all++) {
@@ -234,7 +230,6 @@ static void hold_faulty(struct trial *trial)
         }
         try_edits(trial);
     }
-    json_decref(faulty);
 }
 
 struct edit_outcome outcome_work_out(struct outcome_rules rules, const json_t *before,
@@ -246,7 +241,7 @@ struct edit_outcome outcome_work_out(struct outcome_rules rules, const json_t *b
 struct edit_outcome outcome_work_out_again(struct outcome_rules rules, const json_t *before,
                                            const json_t *edits, const struct edit_outcome *earlier)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     size_t n = json_array_size(edits);
     struct trial trial = {.rules = rules,
                           .before = before,
@@ -271,6 +266,5 @@ struct edit_outcome outcome_work_out_again(struct outcome_rules rules, const jso
             leftover_add(trial.outcome.leftover, trial.outcome.copy, &edit, trial.found[i]);
         }
     }
-    arena_fini(&arena);
     return trial.outcome;
 }

@@ -5,12 +5,11 @@
 
 static void replace_edit(json_t *edits, size_t at, const struct edit *edit)
 {
-    json_t *one = json_array();
+    json_auto_t *one = json_array();
     edit_append(one, edit);
     json_object_set(json_array_get(one, 0), "asked",
                     json_object_get(json_array_get(edits, at), "asked"));
     json_array_set(edits, at, json_array_get(one, 0));
-    json_decref(one);
 }
 
 /* Two planned weeks may both close a day, which must stay closed when the first of them ends. */
@@ -60,11 +59,10 @@ static bool undo_in_removed(json_t *theirs, const struct edit *undo, const char 
     }
     char name[THING_NAME_SIZE];
     thing_name(&holder, name);
-    json_t *copy = item[0] != '\0' ? json_pack("{s:{s:[O]}}", name, KEY_ORDER, removal.was)
-                                   : json_pack("{s:O}", name, removal.was);
+    json_auto_t *copy = item[0] != '\0' ? json_pack("{s:{s:[O]}}", name, KEY_ORDER, removal.was)
+                                        : json_pack("{s:O}", name, removal.was);
     (void)edit_merge(&(struct merge){.rule = MERGE_UNDO}, copy, undo);
     replace_edit(theirs, at, &(struct edit){holder, copy_holder(copy, &holder), NULL});
-    json_decref(copy);
     return true;
 }
 
@@ -72,7 +70,7 @@ static bool undo_in_removed(json_t *theirs, const struct edit *undo, const char 
  * again, so these edits become empty ones, or are removed. */
 static void forget_sizes(json_t *edits, const char *menu, bool keeps_places)
 {
-    json_t *all = json_copy(edits);
+    json_auto_t *all = json_copy(edits);
     for (size_t i = json_array_size(all); i-- > 0;) {
         struct edit edit = edit_at(all, i);
         if (!str_equal(edit.thing.id, menu) || !str_equal(edit.thing.key, "size") ||
@@ -85,7 +83,6 @@ static void forget_sizes(json_t *edits, const char *menu, bool keeps_places)
             json_array_remove(edits, i);
         }
     }
-    json_decref(all);
 }
 
 /* Moves the i-th undoing edit past a later row's edit of the same value. Returns whether the later
@@ -108,13 +105,13 @@ static bool undo_in_later(json_t *theirs, const json_t *ending, json_t *undoing,
         forget_sizes(theirs, undo.thing.id, false);
         at = edits_find(theirs, &undo.thing);
     }
-    json_t *was = edit_merge_value(merge, &undo, later.was);
+    json_auto_t *was = edit_merge_value(merge, &undo, later.was);
     /* The later row may have asked for the very value that the ending one had set. */
     bool is_same = merge_is_same(later.was, later.now) &&
                    (!json_is_array(later.now) || merge_is_same(later.now, edit_at(ending, i).now));
     struct edit asked = edit_at(json_object_get(json_array_get(theirs, at), "asked"), 0);
     bool has_dates = asked.thing.key[0] != '\0';
-    json_t *now = NULL;
+    json_auto_t *now = NULL;
     if (has_dates) {
         now = edit_merge_value(&(struct merge){.rule = MERGE_PREVAIL}, &asked, was);
     } else if (is_same) {
@@ -129,8 +126,6 @@ static bool undo_in_later(json_t *theirs, const json_t *ending, json_t *undoing,
     } else {
         replace_edit(theirs, at, &(struct edit){later.thing, was, now});
     }
-    json_decref(was);
-    json_decref(now);
     return true;
 }
 
@@ -219,15 +214,13 @@ static bool rebase_plan(json_t *planned, const struct edit *done)
         return false;
     }
     struct merge merge = {.rule = MERGE_PREVAIL};
-    json_t *was = edit_merge_value(&(struct merge){.rule = MERGE_PREVAIL}, done, plan.was);
-    json_t *now = edit_merge_value(&merge, &plan, was);
+    json_auto_t *was = edit_merge_value(&(struct merge){.rule = MERGE_PREVAIL}, done, plan.was);
+    json_auto_t *now = edit_merge_value(&merge, &plan, was);
     /* A new translation must not bring back the words that it translates. */
     bool is_rebased = merge.has_clash && !merge.has_lost_entry && !merge.has_stale_english;
     if (is_rebased) {
         replace_edit(planned, at, &(struct edit){plan.thing, was, now});
     }
-    json_decref(was);
-    json_decref(now);
     return is_rebased;
 }
 

@@ -9,12 +9,11 @@ static bool is_programme(const json_t *copy, const struct thing *object)
 {
     char name[THING_NAME_SIZE];
     thing_name(object, name);
-    json_t *records = copy_list(copy, content_kind_word(CONTENT_ORIGIN));
+    json_auto_t *records = copy_list(copy, content_kind_word(CONTENT_ORIGIN));
     bool is = false;
     for (size_t i = 0; i < json_array_size(records); i++) {
         is |= json_place(json_object_get(json_array_get(records, i), "objects"), name) == 0;
     }
-    json_decref(records);
     return is;
 }
 
@@ -24,7 +23,7 @@ static bool gains_user(const json_t *in_force, const json_t *before, const json_
 {
     char name[THING_NAME_SIZE];
     thing_name(object, name);
-    json_t *records = copy_list(in_force, content_kind_word(CONTENT_ORIGIN));
+    json_auto_t *records = copy_list(in_force, content_kind_word(CONTENT_ORIGIN));
     bool gains = false;
     for (size_t i = 0; i < json_array_size(records); i++) {
         const json_t *names = json_object_get(json_array_get(records, i), "objects");
@@ -32,7 +31,6 @@ static bool gains_user(const json_t *in_force, const json_t *before, const json_
         gains |= json_place(names, name) > 0 && json_object_get(before, first) == NULL &&
                  json_object_get(after, first) != NULL;
     }
-    json_decref(records);
     return gains && !is_programme(in_force, object);
 }
 
@@ -63,10 +61,8 @@ static json_t *undo(const json_t *in_force, const json_t *edits)
 static bool has_offer(const struct mechanism *const *features, const json_t *copy,
                       const json_t *tile)
 {
-    json_t *offer = offer_find(features, copy, tile);
-    bool has = offer != NULL;
-    json_decref(offer);
-    return has;
+    json_auto_t *offer = offer_find(features, copy, tile);
+    return offer != NULL;
 }
 
 static bool is_missing(const json_t *copy, const struct edit *edit)
@@ -82,7 +78,7 @@ void sharing_bring_back(const struct mechanism *const *features, const json_t *i
     if (json_array_size(edits) == n) {
         return;
     }
-    json_t *after = undo(in_force, edits);
+    json_auto_t *after = undo(in_force, edits);
     for (size_t i = 0; i < n; i++) {
         struct edit edit = edit_at(recorded, i);
         if (edit_is_whole(&edit) && is_missing(after, &edit) &&
@@ -107,7 +103,6 @@ void sharing_bring_back(const struct mechanism *const *features, const json_t *i
             json_array_insert(edits, at++, json_array_get(recorded, i));
         }
     }
-    json_decref(after);
 }
 
 void sharing_accept_forms(const json_t *in_force, const json_t *recorded, json_t *after)
@@ -160,7 +155,7 @@ static void set_created(json_t *copy, const json_t *edits, const json_t *source)
 static void hand_to(const struct mechanism *const *features, const json_t *in_force,
                     const json_t *bare, json_t *ours, json_t *theirs)
 {
-    json_t *with = json_copy((json_t *)bare);
+    json_auto_t *with = json_copy((json_t *)bare);
     bool shares = false;
     set_created(with, theirs, in_force);
     for (size_t i = 0; i < json_array_size(ours); i++) {
@@ -186,7 +181,6 @@ static void hand_to(const struct mechanism *const *features, const json_t *in_fo
             json_array_remove(ours, i);
         }
     }
-    json_decref(with);
 }
 
 void sharing_hand_down(struct store *store, const struct mechanism *const *features,
@@ -197,7 +191,7 @@ void sharing_hand_down(struct store *store, const struct mechanism *const *featu
     if (first == NULL || !starts_programme(in_force, ending->edits)) {
         return;
     }
-    json_t *bare = json_copy((json_t *)in_force);
+    json_auto_t *bare = json_copy((json_t *)in_force);
     set_created(bare, ending->edits, NULL);
     for (const struct publication_row *later = first; later != NULL;
          later = overlap_find_next(ending, others, later->revision)) {
@@ -213,5 +207,4 @@ void sharing_hand_down(struct store *store, const struct mechanism *const *featu
             publication_row_write(store, later);
         }
     }
-    json_decref(bare);
 }

@@ -35,8 +35,8 @@ json_t *publication_find_copies(struct store *store, const char *station, const 
         " AND edits <> '[]' AND (others <> '[]' OR origin <> station) ORDER BY at, op",
         "s", station);
     while (query_next(query)) {
-        json_t *published = json_loads(query_text(query, 0), 0, NULL);
-        json_t *others =
+        json_auto_t *published = json_loads(query_text(query, 0), 0, NULL);
+        json_auto_t *others =
             is_correction(published, edits) ? json_loads(query_text(query, 1), 0, NULL) : NULL;
         const char *origin = query_text(query, 2);
         if (others != NULL && !str_equal(origin, station)) {
@@ -49,8 +49,6 @@ json_t *publication_find_copies(struct store *store, const char *station, const 
                 json_object_set_new(copies, other, json_string(origin));
             }
         }
-        json_decref(others);
-        json_decref(published);
     }
     return copies;
 }

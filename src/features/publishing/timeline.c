@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/rules_version.h"
 #include "core/store/ops/replica.h"
@@ -27,11 +28,10 @@ static void write_row(struct store *store, const char *name, const json_t *timel
 {
     db_run(store->db, "DELETE FROM timeline WHERE name = ?1", "s", name);
     if (timeline != NULL) {
-        char *body = json_dumps(timeline, JSON_COMPACT | JSON_SORT_KEYS);
+        SCOPED_FREE char *body = json_dumps(timeline, JSON_COMPACT | JSON_SORT_KEYS);
         db_run(store->db,
                "INSERT INTO timeline(name, station, over_at, body) VALUES(?1, ?2, ?3, ?4)", "ssis",
                name, json_word(timeline, "station"), find_over_at(timeline), body);
-        free(body);
     }
 }
 
@@ -48,17 +48,16 @@ static bool can_drop_first(const json_t *periods, instant now)
 static void tell_kiosks(struct store *store, const char *name, const char *station,
                         const json_t *timeline, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     json_t *latest = json_deep_copy(timeline), *periods = json_object_get(latest, "periods");
     while (can_drop_first(periods, now)) {
         json_array_remove(periods, 0);
     }
-    char *body = latest != NULL ? json_dumps(latest, JSON_COMPACT | JSON_SORT_KEYS) : NULL;
+    SCOPED_FREE char *body =
+        latest != NULL ? json_dumps(latest, JSON_COMPACT | JSON_SORT_KEYS) : NULL;
     feed_put(store, "timeline", arena_printf(&arena, KEY_PREFIX "%s", name),
              station[0] != '\0' ? arena_printf(&arena, "station:%s", station) : "*", body);
-    free(body);
     json_decref(latest);
-    arena_fini(&arena);
 }
 
 /* Returns whether any row has changed. */
@@ -143,7 +142,7 @@ bool timeline_follow(struct application *a, json_t *before)
     /* By a clock at 1970 the whole past would be still to come. Revisions are times. */
     instant now = a->context->arrived_at >= EARLIEST_CLOCK ? a->context->arrived_at
                                                            : revision_in_force(store);
-    json_t *timelines =
+    json_auto_t *timelines =
         forecast_timelines(&(struct forecast){store->mechanisms, old, before, today, rows, now,
                                               a->verdict.rules < RULES_SEPARATE_PLANS, NULL});
     if (a->verdict.rules < RULES_DATED_HOURS) {
@@ -154,7 +153,6 @@ bool timeline_follow(struct application *a, json_t *before)
         publication_amended(store);
     }
     publication_rows_fini(&rows);
-    json_decref(timelines);
     json_decref(today);
     json_decref(old);
     json_decref(before);

@@ -1,5 +1,6 @@
 #include "features/publishing/turn.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/editable.h"
 #include "core/content/diff/release.h"
@@ -16,12 +17,12 @@ static json_t *apply(struct turning turning, const json_t *edits, const json_t *
                      enum edit_force force, int *left_out)
 {
     int unfit = 0;
-    json_t *allowed = turning.store != NULL ? guard_filter(turning.store, edits, before, left_out)
-                                            : json_copy((json_t *)edits);
+    json_auto_t *allowed = turning.store != NULL
+                               ? guard_filter(turning.store, edits, before, left_out)
+                               : json_copy((json_t *)edits);
     release_extend(turning.features, before, allowed, turning.today);
     json_t *after = (turning.has_dates ? edits_apply_sound : edits_apply_undated)(
         turning.features, before, allowed, force, turning.today, &unfit);
-    json_decref(allowed);
     *left_out += unfit;
     return after;
 }
@@ -89,10 +90,10 @@ static json_t *retire_again(struct turning turning, const struct publication_row
                             json_t *after)
 {
     int left_out = 0;
-    json_t *edits = json_array();
+    json_auto_t *edits = json_array();
     edit_append(edits, removal);
     json_t *without = apply(turning, edits, after, EDITS_PREVAIL, &left_out);
-    json_t *done = edits_between(turning.features, after, without);
+    json_auto_t *done = edits_between(turning.features, after, without);
     for (size_t r = 0; r < others.n; r++) {
         struct publication_row *other = &others.all[r];
         if (find_removal(row, other, &removal->thing) == SIZE_MAX) {
@@ -109,8 +110,6 @@ static json_t *retire_again(struct turning turning, const struct publication_row
             publication_row_write(turning.store, other);
         }
     }
-    json_decref(done);
-    json_decref(edits);
     json_decref(after);
     return without;
 }
@@ -120,7 +119,7 @@ static json_t *remove_retired(struct turning turning, const struct publication_r
                               struct publication_rows others, const json_t *before, json_t *lifted,
                               json_t *after)
 {
-    json_t *added = lifted != before ? edits_between(turning.features, before, lifted) : NULL;
+    json_auto_t *added = lifted != before ? edits_between(turning.features, before, lifted) : NULL;
     for (size_t i = 0; i < json_array_size(added); i++) {
         struct edit removal = {.thing = edit_at(added, i).thing};
         removal.was = copy_object(after, removal.thing.kind, removal.thing.id);
@@ -128,7 +127,6 @@ static json_t *remove_retired(struct turning turning, const struct publication_r
             after = retire_again(turning, row, others, &removal, after);
         }
     }
-    json_decref(added);
     json_decref(lifted);
     return after;
 }
@@ -211,9 +209,8 @@ json_t *turn_begin(struct turning turning, struct publication_row *row,
             edit_append(done, &(struct edit){edit.thing, edit.now, edit.now});
         } else if (turning.merges && left_out == 0 && edit_is_of_dates(&edit) &&
                    edits_find(done, &edit.thing) == json_array_size(done)) {
-            json_t *dates = copy_get(after, &edit.thing);
+            json_auto_t *dates = copy_get(after, &edit.thing);
             edit_append(done, &(struct edit){edit.thing, dates, dates});
-            json_decref(dates);
         }
     }
     overlap_remember_dates(done, turning.merges ? row->edits : NULL);
@@ -272,9 +269,9 @@ static json_t *merge_end(struct turning turning, struct publication_row *row,
                          struct publication_rows others, const json_t *before)
 {
     size_t n = json_array_size(row->edits);
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct merge *merges = arena_array(&arena, n + 1, sizeof *merges);
-    json_t *undoing = overlap_unwind(turning.store, row, others, merges);
+    json_auto_t *undoing = overlap_unwind(turning.store, row, others, merges);
     struct edit_outcome outcome =
         outcome_work_out((struct outcome_rules){turning.features, turning.store, turning.today,
                                                 MERGE_UNDO, false, turning.is_inexact},
@@ -299,9 +296,7 @@ static json_t *merge_end(struct turning turning, struct publication_row *row,
     row->left_out = leftovers_count(row->leftovers);
     row->needs_attention = json_array_size(row->leftovers) > 0;
     json_decref(done);
-    json_decref(undoing);
     outcome_fini(&outcome);
-    arena_fini(&arena);
     return after;
 }
 

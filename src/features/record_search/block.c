@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
 #include "core/crypto/personal.h"
@@ -76,14 +77,13 @@ static uint64_t hash_labels(uint64_t hash, const struct catalogue *catalogue)
 
 int64_t block_digest_subject(struct store *store, const char *key)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct text name;
     bool is_found = find_name(store, (enum record_kind)(key[0] - '0'), key + 1, &arena, &name);
     uint64_t hash = hash_part(hash_part(HASH_BEGIN, name.zh), text_in(name, LANG_EN));
     if (key[0] - '0' == RECORD_RESIDENT || key[0] - '0' == RECORD_REQUEST) {
         hash = hash_labels(hash, store_catalogue_locked(store));
     }
-    arena_fini(&arena);
     return is_found ? (int64_t)(hash >> 1 | 1) : 0;
 }
 
@@ -149,14 +149,13 @@ static void put_answers(struct builder *builder, const char *ticket, const json_
             (void)put_label(builder, value);
         }
     }
-    json_t *pairs = answers_read(builder->reader->store, ticket, said, LANG_ZH);
+    json_auto_t *pairs = answers_read(builder->reader->store, ticket, said, LANG_ZH);
     for (size_t i = 0; i < json_array_size(pairs); i++) {
         const char *answer = json_string_value(json_array_get(json_array_get(pairs, i), 1));
         if (answer != NULL) {
             terms_fold_text(answer, &builder->block->text);
         }
     }
-    json_decref(pairs);
 }
 
 /* The columns of the queries for tickets. */
@@ -173,7 +172,7 @@ static json_t *open_box(struct builder *builder, struct query *query)
 static void put_person(struct builder *builder, const char *ticket, struct query *query)
 {
     struct buf *out = &builder->block->text;
-    json_t *person = open_box(builder, query);
+    json_auto_t *person = open_box(builder, query);
     buf_putc(out, '\t');
     terms_fold_phone(row_text(person, "phone"), out);
     buf_putc(out, '\t');
@@ -188,7 +187,6 @@ static void put_person(struct builder *builder, const char *ticket, struct query
         builder->block->until = INT64_MAX;
     }
     buf_putc(out, '\n');
-    json_decref(person);
 }
 
 static void put_tickets(struct builder *builder, enum record_kind kind, struct query *query)
@@ -205,9 +203,8 @@ static void put_tickets(struct builder *builder, enum record_kind kind, struct q
         }
         put_name(name, &block->text);
         if (kind == RECORD_REQUEST) {
-            json_t *body = json_loads(query_text(query, OPEN_PART), 0, NULL);
+            json_auto_t *body = json_loads(query_text(query, OPEN_PART), 0, NULL);
             put_answers(builder, record.id, body);
-            json_decref(body);
             instant until = query_int(query, MADE_AT) + OPEN_WORDS_S;
             block->until = until > block->until ? until : block->until;
         } else {
@@ -286,11 +283,10 @@ static void put_steps(struct builder *builder)
                                  .station = query_text(query, STATION),
                                  .subject = query_text(query, SUBJECT)};
         const char *author = query_text(query, AUTHOR);
-        json_t *internal = open_box(builder, query);
+        json_auto_t *internal = open_box(builder, query);
         put_step_text(builder, &request, author, row_text(internal, "note"));
         put_step_text(builder, &request, author, read_typed(builder, query_text(query, WORDS)));
         put_step_text(builder, &request, "", read_typed(builder, query_text(query, DESK)));
-        json_decref(internal);
         arena_wipe(&builder->arena);
     }
 }
@@ -337,9 +333,8 @@ static void put_residents(struct builder *builder)
                  " AND o.code = 'accepted' ORDER BY e.op DESC",
                  "ii", builder->first, builder->last);
     while (query_next(query)) {
-        json_t *body = json_loads(query_text(query, 1), 0, NULL);
+        json_auto_t *body = json_loads(query_text(query, 1), 0, NULL);
         put_resident(builder, query_int(query, 0), body);
-        json_decref(body);
         arena_wipe(&builder->arena);
     }
 }

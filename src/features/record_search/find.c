@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/domain/code.h"
@@ -261,9 +262,8 @@ static bool is_wanted(const struct finder *finder, enum record_kind kind)
 
 static void consider_ticket(struct finder *finder, const struct record *record)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     bool may_find = may_find_ticket(finder, record, &arena);
-    arena_fini(&arena);
     if (may_find) {
         add_hit(finder, record->kind, &finder->results.of[record->kind],
                 (struct record_hit){record->id, !matches_before(finder, record, record->phones)});

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "core/store/envelopes/erasure.h"
 #include "core/store/envelopes/search_block.h"
 #include "core/store/internal.h"
@@ -32,7 +33,7 @@ static void drop_subject(struct store *store, const char *key)
 
 static void follow_content(struct store *store, const struct catalogue *catalogue)
 {
-    struct buf changed = {0};
+    SCOPED_BUF changed = {0};
     uint64_t hash = hash_word(hash_word(HASH_BEGIN, (uint64_t)catalogue->revision),
                               (uint64_t)catalogue->edition);
     int64_t stamp = (int64_t)(hash >> 1);
@@ -49,7 +50,6 @@ static void follow_content(struct store *store, const struct catalogue *catalogu
     for (size_t at = 0; at < changed.len; at += strlen(changed.data + at) + 1) {
         drop_subject(store, changed.data + at);
     }
-    buf_fini(&changed);
     store_meta_int_set(store, META_CONTENT, stamp);
 }
 
@@ -69,7 +69,7 @@ static int store_block(const struct quick_reader *reader, int64_t id)
 {
     struct db *db = reader->store->db;
     struct block block;
-    struct buf box = {0};
+    SCOPED_BUF box = {0};
     block_make(reader, id, &block);
     if (block.subjects.len > 1) {
         block_encrypt(&reader->key, id, &block.text, &box);
@@ -80,7 +80,6 @@ static int store_block(const struct quick_reader *reader, int64_t id)
         db_run(db, "DELETE FROM search_block WHERE id = ?1", "i", id);
     }
     int cost = block.cost;
-    buf_fini(&box);
     block_fini(&block);
     return cost;
 }
@@ -157,7 +156,7 @@ static void read_missing(struct reading *reading, int64_t id)
 
 static void read_stored(struct reading *reading, int64_t known, instant now)
 {
-    struct buf text = {0};
+    SCOPED_SECRET_BUF text = {0};
     struct query *query = db_query(reading->reader.store->db,
                                    "SELECT id, box FROM search_block WHERE id < ?1"
                                    " AND (until > ?2 OR box IS NULL) ORDER BY id DESC",
@@ -172,7 +171,6 @@ static void read_stored(struct reading *reading, int64_t known, instant now)
         }
     }
     query_end(query);
-    buf_wipe(&text);
 }
 
 bool record_index_read(struct store *store, const struct hub_keys *keys, instant now,

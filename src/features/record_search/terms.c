@@ -6,6 +6,7 @@
 
 #include "base/ascii.h"
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/crypto/keys.h"
@@ -286,6 +287,7 @@ void terms_fold_label(const char *estate, const char *label, struct arena *arena
 void terms_fold_phone(const char *phone, struct buf *out)
 {
     char dialled[PHONE_SIZE];
+    SCOPED_WIPE(dialled);
     const char *at = phone_dial(phone, dialled) ? dialled : phone;
     if (strpbrk(at, DIGITS) != NULL) {
         buf_putc(out, '=');
@@ -294,7 +296,6 @@ void terms_fold_phone(const char *phone, struct buf *out)
         }
         buf_putc(out, ';');
     }
-    keys_wipe(dialled, sizeof dialled);
 }
 
 /* ---- what was typed ---- */
@@ -378,7 +379,7 @@ static const char *find_needle(const struct terms *terms, struct arena *arena)
 
 struct terms terms_parse(const char *typed, struct arena *arena)
 {
-    struct buf folded = {0};
+    SCOPED_SECRET_BUF folded = {0};
     char *text = arena_strdup(arena, typed);
     utf8_tidy_typed(text);
     join_phones(text);
@@ -391,7 +392,6 @@ struct terms terms_parse(const char *typed, struct arena *arena)
         terms.all[terms.n++] = make_term(arena_strndup(arena, at, len), arena);
         at += len + strspn(at + len, " ");
     }
-    buf_wipe(&folded);
     terms.first_word = arena_strndup(arena, text, strcspn(text, " "));
     mark_door(text, &terms, arena);
     terms.needle = find_needle(&terms, arena);

@@ -10,6 +10,7 @@
 
 #include "base/arena.h"
 #include "base/file.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/body.h"
 
@@ -85,7 +86,7 @@ static void set_record(struct remote_agent *agent, const char *id, enum remote_s
 
 static bool save_record(struct remote_agent *agent, const char *id, enum remote_state state)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     set_record(agent, id, state);
     for (size_t i = 0; i < agent->records_len; i++) {
         buf_printf(&text, "%s %s\n", agent->records[i].id,
@@ -95,13 +96,12 @@ static bool save_record(struct remote_agent *agent, const char *id, enum remote_
     if (status != OK) {
         LOG_ERR("cannot write %s: %s", agent->path, status_text(status));
     }
-    buf_fini(&text);
     return status == OK;
 }
 
 static void load_records(struct remote_agent *agent)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char *text = NULL, *rest = NULL;
     size_t len = 0;
     enum status status = file_read(&arena, agent->path, FILE_MAX, &text, &len);
@@ -120,7 +120,6 @@ static void load_records(struct remote_agent *agent)
             set_record(agent, line, is_outcome ? state : REMOTE_INTERRUPTED);
         }
     }
-    arena_fini(&arena);
 }
 
 /* ---- tasks ---- */

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/fleet/vitals.h"
@@ -284,20 +285,18 @@ static bool check_result(enum remote_kind kind, const char *hex, struct buf *out
     if (len > (kind == REMOTE_LOG ? (size_t)REMOTE_LOG_MAX : (size_t)SCREENSHOT_BYTES_MAX)) {
         return false;
     }
-    char *bytes = xalloc(len + 1);
+    SCOPED_FREE char *bytes = xalloc(len + 1);
     bytes[len] = '\0';
-    bool is_good = hex_decode(hex, (unsigned char *)bytes, len) &&
-                   (kind == REMOTE_LOG ? clean_log(bytes, len, out)
-                                       : screenshot_recode(bytes, len, out) == OK);
-    free(bytes);
-    return is_good;
+    return hex_decode(hex, (unsigned char *)bytes, len) &&
+           (kind == REMOTE_LOG ? clean_log(bytes, len, out)
+                               : screenshot_recode(bytes, len, out) == OK);
 }
 
 /* A new result replaces the kiosk's previous one of that kind. */
 static enum status take_result(struct store *store, const struct remote_command *command,
                                const char *hex)
 {
-    struct buf result = {0};
+    SCOPED_BUF result = {0};
     bool is_good = check_result(command->kind, hex, &result);
     if (is_good) {
         db_run(store->db,
@@ -310,7 +309,6 @@ static enum status take_result(struct store *store, const struct remote_command 
         LOG_WARN("the %s from kiosk %s is too large or damaged, and is not kept",
                  remote_kind_name(command->kind), command->kiosk);
     }
-    buf_fini(&result);
     return set_state(store, command, is_good ? REMOTE_DONE : REMOTE_BAD_RESULT);
 }
 

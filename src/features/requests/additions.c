@@ -101,11 +101,9 @@ static void forget(struct store *store, int64_t op, const json_t *body)
 static bool has_personal_data(struct store *store, const struct hub_keys *keys, const char *ticket)
 {
     int64_t op = db_int(store->db, 0, "SELECT op FROM request WHERE ticket = ?1", "s", ticket);
-    json_t *person = envelope_open(store, keys, op, NULL);
-    bool has_any = row_text(person, "name")[0] != '\0' || row_text(person, "phone")[0] != '\0' ||
-                   json_object_size(json_object_get(person, "fields")) > 0;
-    json_decref(person);
-    return has_any;
+    json_auto_t *person = envelope_open(store, keys, op, NULL);
+    return row_text(person, "name")[0] != '\0' || row_text(person, "phone")[0] != '\0' ||
+           json_object_size(json_object_get(person, "fields")) > 0;
 }
 
 void additions_put_terms(struct store *store, const struct hub_keys *keys, const char *ticket,
@@ -154,9 +152,8 @@ const struct addition *additions_list(struct store *store, const struct hub_keys
         if (member != NULL ? may_read(store, member, one->ticket)
                            : str_equal(one->ticket, ticket)) {
             one->text = typed_read_op(store, keys, one->op, "note", arena).text;
-            json_t *envelope = envelope_open(store, keys, one->op, NULL);
+            json_auto_t *envelope = envelope_open(store, keys, one->op, NULL);
             one->draft = arena_strdup(arena, row_text(envelope, NOTE_DRAFT_MEMBER));
-            json_decref(envelope);
             first = one->text[0] != '\0' ? one : first; /* A recording may still be arriving. */
         }
     }

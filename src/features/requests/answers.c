@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
 #include "core/content/catalogue/filed_option.h"
@@ -182,7 +183,7 @@ const char *answers_say_place(const struct answer_reader *reader, const struct f
     } parts[] = {{"point", PLACE_SHOWS_BUILDING}, {"unit", PLACE_SHOWS_CHOSEN},
                  {"side", PLACE_SHOWS_CHOSEN},    {"room", PLACE_SHOWS_ALL},
                  {"words", PLACE_SHOWS_ALL},      {"note_s", PLACE_SHOWS_ALL}};
-    json_t *place = json_object();
+    json_auto_t *place = json_object();
     bool is_whole = true;
     json_object_update(place, find_value(filing, field));
     json_object_update(place, find_value(personal, field));
@@ -200,7 +201,6 @@ const char *answers_say_place(const struct answer_reader *reader, const struct f
         text = append(reader, shown, strstr(shown, words) == NULL ? words : "");
     }
     text = arena_strdup(reader->arena, text);
-    json_decref(place);
     return text;
 }
 
@@ -277,7 +277,7 @@ static json_t *copy_value(json_t *value, struct arena *arena)
 json_t *answers_list(const struct catalogue *catalogue, const struct request_kind *form,
                      const json_t *part, enum lang lang)
 {
-    struct arena arena = {0};
+    SCOPED_SECRET_ARENA arena = {0};
     json_t *shown = json_object_get(part, "shown"), *fields = json_object_get(part, "fields");
     json_t *all = shown != NULL ? shown : fields, *list = json_array();
     struct answer_reader reader = {catalogue, LANG_ZH, &arena};
@@ -301,25 +301,19 @@ json_t *answers_list(const struct catalogue *catalogue, const struct request_kin
                              : copy_value(json_object_get(fields, id), &arena);
         json_array_append_new(list, json_pack("[so]", question, answer));
     }
-    arena_wipe(&arena);
-    arena_fini(&arena);
     return list;
 }
 
 json_t *answers_read(struct store *store, const char *ticket, const json_t *part, enum lang lang)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct query *row = db_query(
         store->db, "SELECT " REQUEST_FIRST_KIND " FROM request r WHERE ticket = ?1", "s", ticket);
     const struct request_kind *form =
         query_next(row) ? retired_find_request(store, query_text(row, 0), &arena) : NULL;
     query_end(row);
     bool is_answer = json_object_get(json_object_get(part, "shown"), QUERY_SHOWN_POSTING) != NULL;
-    json_t *whole = is_answer ? json_deep_copy(part) : NULL;
+    json_auto_t *whole = is_answer ? json_deep_copy(part) : NULL;
     filing_add_posting(store, whole);
-    json_t *list =
-        answers_list(store_catalogue_locked(store), form, is_answer ? whole : part, lang);
-    json_decref(whole);
-    arena_fini(&arena);
-    return list;
+    return answers_list(store_catalogue_locked(store), form, is_answer ? whole : part, lang);
 }

@@ -5,6 +5,7 @@
  *   door_word  ticket word */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/agreed_visit.h"
 #include "core/domain/request_sql.h"
@@ -22,12 +23,13 @@ static void run_replacement(struct store *store, const struct due_row *due, inst
 {
     const struct env *env = store->env;
     struct apply_context context = {.arrived_at = now, .by_staff = true};
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     struct envelope envelope;
     struct verdict verdict;
     struct op_id id;
-    unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = NULL;
     char word[DOOR_WORD_SIZE];
+    SCOPED_WIPE(word);
     uint32_t random = 0;
     db_run(store->db, "DELETE FROM due WHERE kind = ?1 AND key = ?2", "ss", due->kind, due->key);
     env->random(env->ctx, id.bytes, sizeof id.bytes);
@@ -40,9 +42,6 @@ static void run_replacement(struct store *store, const struct due_row *due, inst
         store_submit_as(store, OP_DOOR_WORD, body.data, &id, &envelope, &context, &verdict) != OK) {
         due_set(store, DUE_DOOR_WORD, due->key, now + MINUTE_S);
     }
-    keys_wipe(word, sizeof word);
-    free(box);
-    buf_fini(&body);
 }
 
 /* Schedules a new door password, which a visiting worker says to the resident, for each open

@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/domain/rules_version.h"
@@ -21,11 +22,11 @@ static day_number find_chosen_day(struct store *store, const char *ticket)
     if (!query_next(row)) {
         return 0;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct date date;
     day_number day = 0;
     const struct request_kind *kind = retired_find_request(store, query_text(row, 0), &arena);
-    json_t *body = json_loads(query_text(row, 1), 0, NULL);
+    json_auto_t *body = json_loads(query_text(row, 1), 0, NULL);
     query_end(row);
     /* A due time that differs from its twin's would tell a confidential request. */
     bool is_plain = kind != NULL && !retired_is_discreet(store, true, kind->id);
@@ -34,8 +35,6 @@ static day_number find_chosen_day(struct store *store, const char *ticket)
         day =
             kind->fields[i].kind == FIELD_DATE && date_parse(answer, &date) ? day_of_date(date) : 0;
     }
-    json_decref(body);
-    arena_fini(&arena);
     return day;
 }
 
@@ -54,13 +53,11 @@ bool follow_up_is_contacted(struct store *store, const char *ticket)
 /* The columns from `first` on are a form, an urgency and its former terms. */
 static int32_t read_days(struct store *store, struct query *row, int first)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct request_kind *kind = retired_find_request(store, query_text(row, first), &arena);
     const struct urgency *urgency =
         promised_read(kind, query_text(row, first + 1), query_text(row, first + 2), &arena);
-    int32_t days = urgency != NULL ? urgency->days_after_contact : 0;
-    arena_fini(&arena);
-    return days;
+    return urgency != NULL ? urgency->days_after_contact : 0;
 }
 
 /* Returns the working days that follow the contact, or 0 if none is awaited. The contact that the

@@ -1,5 +1,6 @@
 #include "features/requests/hints.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/msg/jobs.h"
@@ -20,9 +21,8 @@ void hints_hear_refusal(struct application *a)
     struct member member;
     if (request_is_move_of(a->kind, MOVER_STAFF) && !str_equal(a->op->kiosk, "hub") &&
         a->context->arrived_at - a->judged_at > ANSWERED_WITHIN_S && right_signer(a, &member)) {
-        struct arena arena = {0};
+        SCOPED_ARENA arena = {0};
         staff_add(a, LOST_MOVE, a->body.ticket, arena_printf(&arena, "%lld", (long long)a->n));
-        arena_fini(&arena);
     }
 }
 
@@ -99,7 +99,7 @@ static void put_chosen_days(struct store *store, const char *ticket, day_number 
 void hints_put(struct store *store, const struct member *member, const char *ticket, instant now,
                bool is_browser, struct buf *out)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct request_standing standing = {0};
     struct right_matter rights;
     struct agreed agreed;
@@ -128,5 +128,4 @@ void hints_put(struct store *store, const struct member *member, const char *tic
     if (!is_browser && (may_open || !rights.is_confidential)) {
         put_chosen_days(store, ticket, day_of_instant(now), out);
     }
-    arena_fini(&arena);
 }

@@ -27,9 +27,8 @@ bool jot_repair_is_needed(struct store *store)
 /* The phone number stays empty if the envelope does not open. */
 static void read_phone(struct store *store, const struct hub_keys *keys, struct jot_repair *repair)
 {
-    json_t *person = envelope_open(store, keys, repair->op, NULL);
+    json_auto_t *person = envelope_open(store, keys, repair->op, NULL);
     (void)str_copy(repair->phone, sizeof repair->phone, row_text(person, "phone"));
-    json_decref(person);
 }
 
 void jot_repair_advance(struct store *store, const struct hub_keys *keys, struct jot_repair *repair)

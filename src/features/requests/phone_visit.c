@@ -1,5 +1,6 @@
 #include "features/requests/phone_visit.h"
 
+#include "base/scope.h"
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"
@@ -33,12 +34,11 @@ bool phone_visit_is_unconfirmed(struct store *store, const char *ticket)
     if (!query_next(row)) {
         return false;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct request_kind *kind = retired_find_request(store, query_text(row, 0), &arena);
     bool is_so = kind != NULL && !retired_is_discreet(store, true, kind->id) &&
                  phone_visit_is_ordered_by(kind) &&
                  can_wait(request_find_urgency(kind, query_text(row, 1)));
     query_end(row);
-    arena_fini(&arena);
     return is_so && !follow_up_is_contacted(store, ticket);
 }

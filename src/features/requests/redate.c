@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/working_time.h"
 #include "core/store/internal.h"
@@ -44,7 +45,7 @@ static void plan(struct store *store, const char *kind, instant now)
 static instant find_due(struct store *store, struct query *row, int64_t shift, instant now)
 {
     enum { TICKET, FILED_AT, DUE_AT, PROMISED_AT, STATION, KIND, URGENCY, FORMER };
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct catalogue *catalogue = store_catalogue_locked(store);
     const struct station *station = catalogue_find_station(catalogue, query_text(row, STATION));
     const struct urgency *urgency =
@@ -57,7 +58,6 @@ static instant find_due(struct store *store, struct query *row, int64_t shift, i
     } else if (due_at >= query_int(row, FILED_AT)) {
         due_at -= shift;
     }
-    arena_fini(&arena);
     return due_at;
 }
 

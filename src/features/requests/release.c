@@ -7,6 +7,7 @@
  * applied. */
 #include <stdio.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/member_sql.h"
 #include "core/domain/passed.h"
@@ -41,7 +42,7 @@ static bool is_locked_out(struct store *store, const char *ticket, const char *o
     if (passed_measure_system(owner) == 0) {
         return false;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct query *row = db_query(
         store->db,
         "SELECT k.station FROM request r JOIN kiosk k ON k.id = r.kiosk WHERE r.ticket = ?1"
@@ -54,7 +55,6 @@ static bool is_locked_out(struct store *store, const char *ticket, const char *o
     for (size_t i = 0; i < n; i++) {
         is_out = is_out && !str_equal(handlers[i], owner);
     }
-    arena_fini(&arena);
     return is_out;
 }
 
@@ -98,7 +98,7 @@ static void submit(struct store *store, const char *owner, const char *ticket,
                    const struct due_row *due, instant now)
 {
     char key[CONTENT_ID_SIZE + TICKET_SIZE];
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     snprintf(key, sizeof key, "%s/%s", owner, ticket);
     buf_puts(&body, "{\"member\":");
     buf_put_json(&body, owner);
@@ -107,7 +107,6 @@ static void submit(struct store *store, const char *owner, const char *ticket,
     }
     buf_putc(&body, '}');
     due_submit(store, OP_RELEASE, key, due->at, body.data, now);
-    buf_fini(&body);
 }
 
 static bool next_former_member(struct store *store, char id[CONTENT_ID_SIZE])

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
@@ -45,7 +46,7 @@ static void add_alike(struct store *store, struct untaken sort, instant since, s
 size_t untaken_list(struct store *store, const char *station, instant since, untaken_filter *wants,
                     struct arena *arena, struct untaken **out)
 {
-    struct buf found = {0};
+    SCOPED_BUF found = {0};
     /* The index alone answers this, unless a promise has changed. */
     struct query *query =
         db_query(store->db,
@@ -68,6 +69,5 @@ size_t untaken_list(struct store *store, const char *station, instant since, unt
     if (n > 0) {
         qsort(memcpy(*out, found.data, found.len), n, sizeof **out, compare_arrivals);
     }
-    buf_fini(&found);
     return n;
 }

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/discreet.h"
@@ -88,7 +89,7 @@ static const char *date_words(const struct gathering *g, instant at)
 static const char *write_variables(struct arena *arena, enum news_kind kind,
                                    const char *const values[VALUES_MAX])
 {
-    struct buf json = {0};
+    SCOPED_BUF json = {0};
     const char *name = templates[kind].variables;
     buf_putc(&json, '[');
     for (size_t i = 0; i < VALUES_MAX && *name != '\0'; i++) {
@@ -99,9 +100,7 @@ static const char *write_variables(struct arena *arena, enum news_kind kind,
         name += len + (name[len] == ' ');
     }
     buf_putc(&json, ']');
-    const char *kept = arena_strdup(arena, json.data);
-    buf_fini(&json);
-    return kept;
+    return arena_strdup(arena, json.data);
 }
 
 /* Adds a message for the resident to the list in `g`, unless it has expired. The template's

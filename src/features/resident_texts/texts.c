@@ -3,6 +3,7 @@
  * as told to the resident, and schedules itself again for the next reminder. */
 #include <inttypes.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/phone.h"
 #include "core/store/internal.h"
@@ -114,7 +115,7 @@ static void take_back(struct store *store, const char *ticket, instant changed_a
  * resident. */
 static void take_back_undelivered(struct store *store, const char *slip, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct query *query = db_query(
         store->db,
         "SELECT t.number, n.happened_at FROM notification n JOIN ticket t ON t.op = n.envelope_op"
@@ -127,7 +128,6 @@ static void take_back_undelivered(struct store *store, const char *slip, instant
         take_back(store, arena_strdup(&arena, query_text(query, 0)), query_int(query, 1), &arena,
                   now);
     }
-    arena_fini(&arena);
 }
 
 /* Queues the resident's messages about events after `since` for the tickets on this slip. If a
@@ -135,7 +135,7 @@ static void take_back_undelivered(struct store *store, const char *slip, instant
  * time. */
 static void attend_slip(struct store *store, const char *slip, instant since, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     instant next = 0;
     for (const struct news *news = news_list(store, slip, now, &arena); news != NULL;
          news = news->next) {
@@ -146,7 +146,6 @@ static void attend_slip(struct store *store, const char *slip, instant since, in
             tick_off(store, news, &arena, now);
         }
     }
-    arena_fini(&arena);
     if (next != 0) {
         db_run(store->db,
                "INSERT INTO due(kind, key, at) VALUES(?1, ?2, ?3) ON CONFLICT(kind, key)"

@@ -5,6 +5,7 @@
 
 #include "base/ascii.h"
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/parse/person_name.h"
@@ -131,8 +132,8 @@ static void put_occupant(const struct occupant *one, struct lookup *homes, struc
 /* The caller wipes `out`. */
 static void make_block(const struct quick_reader *reader, struct block_place place, struct buf *out)
 {
-    struct arena scratch = {0};
-    struct buf gathered = {0};
+    SCOPED_SECRET_ARENA scratch = {0};
+    SCOPED_BUF gathered = {0};
     buf_reserve(out, gather(reader, place, &scratch, &gathered));
     struct occupant *all = (struct occupant *)(void *)gathered.data;
     size_t n = gathered.len / sizeof *all;
@@ -144,9 +145,6 @@ static void make_block(const struct quick_reader *reader, struct block_place pla
     for (size_t i = 0; i < n; i++) {
         put_occupant(&all[i], &homes, out);
     }
-    buf_fini(&gathered);
-    arena_wipe(&scratch);
-    arena_fini(&scratch);
 }
 
 /* ---- writing ---- */
@@ -186,7 +184,7 @@ bool listing_catch_up(struct store *store, const struct hub_keys *keys, bool has
     if (!query_next(query)) {
         return false;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct block_place place = {arena_strdup(&arena, query_text(query, 0)),
                                 arena_strdup(&arena, query_text(query, 1)),
                                 (int32_t)query_int(query, 2)};
@@ -197,7 +195,6 @@ bool listing_catch_up(struct store *store, const struct hub_keys *keys, bool has
         store_block(&reader, place);
         quick_reader_fini(&reader);
     }
-    arena_fini(&arena);
     return true;
 }
 
@@ -222,10 +219,9 @@ static const char *open_block(const struct quick_reader *reader, struct block_pl
     if (len > 0 && copy_key_open(&reader->key, row_of(place), box, len, opened)) {
         return opened;
     }
-    struct buf text = {0};
+    SCOPED_SECRET_BUF text = {0};
     make_block(reader, place, &text);
     opened = memcpy(arena_alloc(arena, text.len), text.data, text.len);
-    buf_wipe(&text);
     return opened;
 }
 
@@ -294,7 +290,7 @@ static void add_rows(struct listing *listing, const struct block *block, struct 
 
 struct listing listing_read(struct ledger_call *call)
 {
-    struct buf opened = {0};
+    SCOPED_BUF opened = {0};
     if (call->keys != NULL) {
         open_blocks(call, &opened);
     }
@@ -310,7 +306,6 @@ struct listing listing_read(struct ledger_call *call)
     for (size_t i = 0; i < n; i++) {
         add_rows(&listing, &blocks[i], call->arena);
     }
-    buf_fini(&opened);
     return listing;
 }
 

@@ -84,12 +84,11 @@ struct lookup merged_index(struct store *store, const struct hub_keys *keys, con
                  " UNION SELECT kept_entry FROM resident_merged WHERE station = ?1)",
                  "s", station);
     while (query_next(query)) {
-        json_t *body = json_loads(query_text(query, 1), 0, NULL);
+        json_auto_t *body = json_loads(query_text(query, 1), 0, NULL);
         if (quick_reader_open(&reader, query_int(query, 0), arena, &details)) {
             int32_t building = (int32_t)row_int(body, "building");
             lookup_add(&index, merged_make_key(row_text(body, "estate"), building, &details), NULL);
         }
-        json_decref(body);
     }
     quick_reader_fini(&reader);
     return index;

@@ -7,6 +7,7 @@
 #include <jansson.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/pages/ledger.h"
 #include "core/parse/person_name.h"
@@ -154,13 +155,12 @@ bool quick_reader_open_box(const struct quick_reader *reader, int64_t op, const 
     if (len > 0 && open_copy(reader, op, box, len, arena, out)) {
         return true;
     }
-    json_t *sealed = ledger_open(
+    json_auto_t *sealed = ledger_open(
         &(struct ledger_call){.store = reader->store, .keys = reader->keys, .arena = arena}, op);
     if (sealed == NULL) {
         return false;
     }
     *out = person_details_take(sealed, arena);
-    json_decref(sealed);
     return true;
 }
 
@@ -191,7 +191,7 @@ void quick_copy_put(struct store *store, const struct copy_key *key, const struc
 
 static void copy_one(struct store *store, const struct hub_keys *keys, const char *id)
 {
-    struct arena arena = {0};
+    SCOPED_SECRET_ARENA arena = {0};
     struct quick_reader reader;
     struct person person;
     struct person_details details;
@@ -201,8 +201,6 @@ static void copy_one(struct store *store, const struct hub_keys *keys, const cha
         quick_copy_put(store, &reader.key, &person, &details);
     }
     quick_reader_fini(&reader);
-    arena_wipe(&arena);
-    arena_fini(&arena);
 }
 
 bool quick_copy_catch_up(struct store *store, const struct hub_keys *keys)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/internal.h"
@@ -24,10 +25,9 @@ json_t *card_open_details(struct store *store, const struct hub_keys *keys, int6
                                    " WHERE x.record = ?1 AND o.code = 'accepted' ORDER BY x.op",
                                    "i", op);
     while (query_next(query)) {
-        json_t *added = envelope_open(store, keys, query_int(query, 0), NULL);
+        json_auto_t *added = envelope_open(store, keys, query_int(query, 0), NULL);
         json_object_update(links, json_object_get(added, CARD_LINKS));
         json_object_update_missing(details, added);
-        json_decref(added);
     }
     json_object_set_new(details, CARD_LINKS, links);
     return details;
@@ -44,13 +44,12 @@ static void add_errands(struct search *search, struct query *query, bool must_na
 {
     while (query_next(query)) {
         int64_t op = query_int(query, 0);
-        json_t *person =
+        json_auto_t *person =
             must_name_card ? envelope_open(search->store, search->keys, op, NULL) : NULL;
         const char *card = row_text(person, "card");
         if (!must_name_card || (strlen(card) == HASH_SIZE && card_has_key(&search->cards, card))) {
             buf_append(&search->ops, &op, sizeof op);
         }
-        json_decref(person);
     }
 }
 
@@ -128,7 +127,7 @@ void card_find_erased(struct store *store, const struct hub_keys *keys,
                                      " ORDER BY e.op DESC",
                                      "b", phone, (size_t)HASH_SIZE);
     while (query_next(errands)) {
-        json_t *person = envelope_open(store, keys, query_int(errands, 0), NULL);
+        json_auto_t *person = envelope_open(store, keys, query_int(errands, 0), NULL);
         struct query *last =
             db_query(store->db,
                      "SELECT c.id FROM op o JOIN card c ON c.id = o.body ->> 'card'"
@@ -137,7 +136,6 @@ void card_find_erased(struct store *store, const struct hub_keys *keys,
         while (query_next(last)) {
             card_add_key(out, query_text(last, 0));
         }
-        json_decref(person);
     }
 }
 
@@ -145,11 +143,9 @@ void card_find_erased(struct store *store, const struct hub_keys *keys,
 static bool is_listed(struct store *store, const struct hub_keys *keys, const char *card,
                       int64_t op)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct card_errands errands = card_find_errands(store, keys, card, &arena);
-    bool is_found = bsearch(&op, errands.ops, errands.n, sizeof op, compare_falling) != NULL;
-    arena_fini(&arena);
-    return is_found;
+    return bsearch(&op, errands.ops, errands.n, sizeof op, compare_falling) != NULL;
 }
 
 bool card_find_of_errand(struct store *store, const struct hub_keys *keys, int64_t op,
@@ -166,7 +162,7 @@ bool card_find_of_errand(struct store *store, const struct hub_keys *keys, int64
                                    " WHERE t.op = ?1 ORDER BY c.op LIMIT 1",
                                    "i", op);
     while (query_next(query)) {
-        json_t *details = envelope_open(store, keys, query_int(query, 1), NULL);
+        json_auto_t *details = envelope_open(store, keys, query_int(query, 1), NULL);
         const char *first = row_text(details, "ticket");
         const json_t *links = card[0] == '\0' ? json_object_get(details, CARD_LINKS) : NULL;
         bool is_linked = json_object_get(links, query_text(query, 2)) != NULL ||
@@ -175,7 +171,6 @@ bool card_find_of_errand(struct store *store, const struct hub_keys *keys, int64
                                                str_equal(first, query_text(query, 3))))) {
             (void)str_copy(card, CARD_ID_SIZE, query_text(query, 0));
         }
-        json_decref(details);
     }
     return card[0] != '\0' && (card_find_op(store, card) == 0 || is_listed(store, keys, card, op));
 }

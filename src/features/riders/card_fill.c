@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/card.h"
 #include "core/staff/envelope.h"
@@ -75,7 +76,7 @@ static bool lacks_detail(const json_t *details, const json_t *fill)
 static void seal(struct store *store, const json_t *person, struct card_filling *out)
 {
     struct envelope sealed;
-    struct buf plain = {0};
+    SCOPED_SECRET_BUF plain = {0};
     char *text = json_dumps(person, JSON_COMPACT);
     buf_puts(&plain, text);
     if (envelope_seal(store, store->env, NULL, &plain, "", &out->box, &sealed) == OK) {
@@ -83,7 +84,6 @@ static void seal(struct store *store, const json_t *person, struct card_filling 
         out->envelope = sealed;
     }
     xfree_wiped(text, plain.len);
-    buf_wipe(&plain);
 }
 
 /* An envelope that has to wait keeps the card's id as its contact key. */
@@ -91,14 +91,14 @@ static void fill(struct store *store, const struct hub_keys *keys, struct card_f
 {
     struct envelope *envelope = &out->envelope;
     char card[CARD_ID_SIZE] = "";
-    json_t *person =
+    json_auto_t *person =
         envelope->later_len == 0 ? envelope_open_box(keys, envelope->box, envelope->box_len) : NULL;
     if (person != NULL) {
         (void)str_copy(card, sizeof card, row_text(person, "card"));
     } else if (envelope->has_contact && card_is_key(envelope->contact)) {
         memcpy(card, envelope->contact, HASH_SIZE);
     }
-    json_t *details = open_details(store, keys, card);
+    json_auto_t *details = open_details(store, keys, card);
     (void)str_copy(out->estate, sizeof out->estate,
                    row_text(find_door(details, "fields"), "estate"));
     bool is_asked =
@@ -117,8 +117,6 @@ static void fill(struct store *store, const struct hub_keys *keys, struct card_f
             details != NULL &&
             card_read_contact(store, card_find_op(store, card), envelope->contact);
     }
-    json_decref(details);
-    json_decref(person);
 }
 
 const struct envelope *card_fill(struct store *store, const struct hub_keys *keys, const char *body,
@@ -136,11 +134,10 @@ const struct envelope *card_fill(struct store *store, const struct hub_keys *key
 void card_recover_contact(struct store *store, const struct hub_keys *keys,
                           const struct contact_cost *cost, struct envelope *envelope)
 {
-    json_t *details = envelope_open_box(keys, envelope->box, envelope->box_len);
+    json_auto_t *details = envelope_open_box(keys, envelope->box, envelope->box_len);
     envelope->has_contact =
         row_text(details, "phone")[0] != '\0' &&
         envelope_contact(store, cost, row_text(details, "phone"), envelope->contact) == OK;
-    json_decref(details);
 }
 
 static const char *find_grid(struct store *store, const char *id, const char *station)
@@ -217,13 +214,12 @@ void card_fill_set_grid(struct store *store, int64_t op, const char *estate)
         str_copy(verdict.next, sizeof verdict.next, find_grid(store, estate, query_text(query, 2)));
     query_end(query);
     if (is_found) {
-        struct buf data = {0};
+        SCOPED_BUF data = {0};
         verdict_to_json(&verdict, &data);
         db_run(store->db, "UPDATE op SET data = ?2 WHERE n = ?1", "is", op, data.data);
         db_run(store->db, "UPDATE request SET grid = ?2 WHERE op = ?1", "is", op, verdict.next);
         feed_mark_ticket(store, ticket);
         counted_changes_mark_request(store, ticket);
-        buf_fini(&data);
     }
 }
 

@@ -1,5 +1,6 @@
 #include "features/riders/card_link.h"
 
+#include "base/scope.h"
 #include "core/domain/number.h"
 #include "core/i18n/msg/kiosk.h"
 #include "core/i18n/msg/riders.h"
@@ -76,6 +77,7 @@ static void apply(struct application *a)
 static void ask_card(struct ledger_call *call, bool is_booking, char id[CARD_ID_SIZE])
 {
     struct code code;
+    SCOPED_WIPE(code);
     const char *typed = ledger_field(
         call, (struct ledger_field){LEDGER_FIELD_CODE, "card", LT(call, MSG_CARD_LINK_CODE),
                                     .hint = LT(call, MSG_CARD_LINK_HINT)});
@@ -89,7 +91,6 @@ static void ask_card(struct ledger_call *call, bool is_booking, char id[CARD_ID_
     } else if (typed[0] != '\0') {
         ledger_field_error(call, "card", LT(call, MSG_CARDS_BAD_CODE));
     }
-    keys_wipe(&code, sizeof code);
 }
 
 static bool show(struct ledger_call *call)

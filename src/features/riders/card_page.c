@@ -1,6 +1,7 @@
 /* The staff page on which a lost card is stopped, and replaced if there is a new one. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/domain/phone.h"
@@ -24,6 +25,7 @@
 static void ask_new_card(struct ledger_call *call, char id[CARD_ID_SIZE])
 {
     struct code code;
+    SCOPED_WIPE(code);
     const char *typed =
         ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_CODE,
                                                  .name = "card",
@@ -39,7 +41,6 @@ static void ask_new_card(struct ledger_call *call, char id[CARD_ID_SIZE])
     } else if (typed[0] != '\0') {
         ledger_field_error(call, "card", LT(call, MSG_CARDS_BAD_CODE));
     }
-    keys_wipe(&code, sizeof code);
 }
 
 /* A store does not record at which cost its contact keys were made, so both are tried. */
@@ -93,13 +94,12 @@ static const char *cut_name(struct ledger_call *call, const char *full)
 
 static const char *read_name(struct ledger_call *call, const char *card)
 {
-    json_t *details = ledger_open(call, card_find_op(call->store, card));
+    json_auto_t *details = ledger_open(call, card_find_op(call->store, card));
     const char *name =
         titled_name_say(call->arena, row_text(details, "name"), row_text(details, "address"));
     if (name[0] == '\0') {
         name = cut_name(call, row_text(details, "full_name"));
     }
-    json_decref(details);
     return name;
 }
 
@@ -119,14 +119,15 @@ static const char *find_other_name(struct ledger_call *call, const struct holder
                                    const char *old, const char *new_card)
 {
     struct card_errands errands = card_find_errands(call->store, call->keys, old, call->arena);
-    json_t *own = card_open_details(call->store, call->keys, card_find_op(call->store, new_card));
+    json_auto_t *own =
+        card_open_details(call->store, call->keys, card_find_op(call->store, new_card));
     struct query *query = db_query(call->store->db,
                                    "SELECT e.op FROM envelope e JOIN ticket t ON t.op = e.op"
                                    " WHERE e.contact = ?1 ORDER BY e.op",
                                    "b", holder->keys[0], (size_t)HASH_SIZE);
     const char *name = "";
     while (query_next(query)) {
-        json_t *person = ledger_open(call, query_int(query, 0));
+        json_auto_t *person = ledger_open(call, query_int(query, 0));
         bool is_old = str_equal(row_text(person, "card"), old);
         for (size_t i = 0; i < errands.n; i++) {
             is_old = is_old || errands.ops[i] == query_int(query, 0);
@@ -135,9 +136,7 @@ static const char *find_other_name(struct ledger_call *call, const struct holder
             name = LP(call, "%s%s", cut_name(call, row_text(person, "name")),
                       row_text(person, "address"));
         }
-        json_decref(person);
     }
-    json_decref(own);
     return name;
 }
 
@@ -237,10 +236,9 @@ static struct ledger_deed *make_deed(struct ledger_call *call, const char *old, 
         return ledger_deed(call, OP_CARD_CONFIRM, json_pack("{ss}", "card", card), NULL, then,
                            LT(call, MSG_CARDS_CONFIRMED_ALONE));
     }
-    json_t *details =
+    json_auto_t *details =
         card_open_details(call->store, call->keys, card_find_links_op(call->store, old));
     json_t *kept = json_pack("{sO*}", CARD_LINKS, json_object_get(details, CARD_LINKS));
-    json_decref(details);
     if (card[0] != '\0') {
         return ledger_deed(call, OP_CARD_CONFIRM,
                            json_pack("{ss ss}", "card", card, "replaces", old), kept, then,

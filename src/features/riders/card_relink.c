@@ -63,7 +63,7 @@ bool card_relink(struct store *store, const struct hub_keys *keys, const struct 
     struct envelope envelope = {.erase_days = (int32_t)query_int(row, 2)};
     (void)str_copy(envelope.key_id, sizeof envelope.key_id, query_text(row, 0));
     envelope.box = query_blob(row, 1, &envelope.box_len);
-    json_t *person = envelope_open_box(keys, envelope.box, envelope.box_len);
+    json_auto_t *person = envelope_open_box(keys, envelope.box, envelope.box_len);
     const char *phone = row_text(person, "phone");
     bool is_found = false, waits = false;
     if (phone[0] != '\0') {
@@ -73,7 +73,6 @@ bool card_relink(struct store *store, const struct hub_keys *keys, const struct 
         is_found = try_cards(store, &envelope, hash, tried);
         waits = !is_found;
     }
-    json_decref(person);
     query_end(row);
     if (is_found) {
         db_run(store->db, "UPDATE envelope SET contact = ?2 WHERE op = ?1", "ib", op,

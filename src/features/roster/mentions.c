@@ -425,7 +425,7 @@ static void find_texts(struct finder *finder)
             continue;
         }
         int kind = content_kind_parse(text->kind);
-        json_t *object = json_loads(text->body, 0, NULL);
+        json_auto_t *object = json_loads(text->body, 0, NULL);
         const char *id = text->id;
         const char *station = kind == CONTENT_STATION ? id : row_text(object, "station");
         if (kind >= 0 && is_asked_for(finder, station) &&
@@ -437,7 +437,6 @@ static void find_texts(struct finder *finder)
                     name_object(object, search->lang)),
                 editor_path(finder, (enum content_kind)kind, id, station));
         }
-        json_decref(object);
     }
 }
 

@@ -108,7 +108,7 @@ static void give(struct page_edit *editor, json_t *like, day_number day, bool is
 {
     struct ledger_call *call = editor->call;
     const char *kind = content_kind_word(CONTENT_DUTY);
-    json_t *all = copy_list(editor->after, kind);
+    json_auto_t *all = copy_list(editor->after, kind);
     json_object_del(like, "order");
     json_object_del(like, is_weekly ? "dates" : "weekdays");
     json_object_set_new(like, is_weekly ? "weekdays" : "dates", json_array());
@@ -130,7 +130,6 @@ static void give(struct page_edit *editor, json_t *like, day_number day, bool is
         set_day(editor, like, day, true);
         put(editor, like);
     }
-    json_decref(all);
 }
 
 /* ---- changes ---- */

@@ -79,13 +79,12 @@ bool rota_show_attends(struct ledger_call *call)
         if (!is_open_question(call, duty)) {
             continue;
         }
-        json_t *answer = json_string(rota_ask_place(
+        json_auto_t *answer = json_string(rota_ask_place(
             call,
             (struct ledger_field){.name = LP(call, "d%s", rota_name_step(call, duty)),
                                   .label = rota_say_duty(call, duty)},
             false));
         (void)copy_set(edit.after, &(struct thing){"duty", duty->id, "", "attends"}, answer);
-        json_decref(answer);
         asked++;
     }
     ledger_submit(

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/internal.h"
 
@@ -25,13 +26,13 @@ static json_t *pack_duty(const struct duty *duty)
 static void keep_station(struct db *db, const struct catalogue *catalogue, const char *station,
                          instant now)
 {
-    json_t *duties = json_array();
+    json_auto_t *duties = json_array();
     for (size_t i = 0; i < catalogue->duties_len; i++) {
         if (str_equal(catalogue->duties[i].station, station)) {
             json_array_append_new(duties, pack_duty(&catalogue->duties[i]));
         }
     }
-    char *text = json_dumps(duties, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(duties, JSON_COMPACT);
     /* A later version comes from a clock that was ahead. */
     db_run(db,
            "DELETE FROM rota_version WHERE station = ?1 AND (since >= ?2 OR since <"
@@ -44,8 +45,6 @@ static void keep_station(struct db *db, const struct catalogue *catalogue, const
         db_run(db, "INSERT INTO rota_version(station, since, duties) VALUES(?1, ?2, ?3)", "sis",
                station, now, text);
     }
-    free(text);
-    json_decref(duties);
 }
 
 static void keep(struct store *store, instant now)
@@ -107,7 +106,7 @@ const struct catalogue *rota_recall(struct ledger_call *call, instant at)
     if (!query_next(query)) {
         return NULL;
     }
-    json_t *rows = json_loads(query_text(query, 0), 0, NULL);
+    json_auto_t *rows = json_loads(query_text(query, 0), 0, NULL);
     query_end(query);
     struct catalogue *then = arena_alloc(call->arena, sizeof *then);
     struct duty *duties = arena_array(call->arena, json_array_size(rows) + 1, sizeof *duties);
@@ -117,6 +116,5 @@ const struct catalogue *rota_recall(struct ledger_call *call, instant at)
     *then = *call->catalogue;
     then->duties = duties;
     then->duties_len = json_array_size(rows);
-    json_decref(rows);
     return then;
 }

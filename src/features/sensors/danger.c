@@ -70,9 +70,8 @@ bool sensor_alarm_find_door(const struct ledger_asker *asker, const char *alarm,
     const char *address = arena_strdup(arena, sensor_device_address(&call, &device));
     *out = (struct sensor_door){address, "", ""};
     if (people_find(asker->store, device.person, &person)) {
-        json_t *sealed = ledger_open(&call, person.op);
+        json_auto_t *sealed = ledger_open(&call, person.op);
         struct person_details details = person_details_take(sealed, arena);
-        json_decref(sealed);
         *out = (struct sensor_door){address, details.phone, details.contact_phone};
     }
     return true;

@@ -250,9 +250,8 @@ const char *sensor_device_place(const struct catalogue *catalogue,
 static const char *say_address(struct ledger_call *call, const char *estate, int32_t building,
                                int64_t entry)
 {
-    json_t *sealed = entry != 0 ? ledger_open(call, entry) : NULL;
+    json_auto_t *sealed = entry != 0 ? ledger_open(call, entry) : NULL;
     struct person_details details = person_details_take(sealed, call->arena);
-    json_decref(sealed);
     const char *door = people_door_words(&details, call->lang, call->arena);
     return LP(call, "%s%s%s",
               people_building_words(call->catalogue, call->lang, estate, building, call->arena),

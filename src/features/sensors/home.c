@@ -1,5 +1,6 @@
 #include "features/sensors/home.h"
 
+#include "base/scope.h"
 #include "core/domain/rules_version.h"
 #include "core/store/internal.h"
 #include "features/residents/import_log.h"
@@ -82,7 +83,7 @@ void sensor_home_record_rules(struct application *a)
 /* A device at the same address takes the new entry, and any other keeps its old one. */
 static void follow_entry(struct application *a, const char *person, int64_t moves_along)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct sensor_device *devices = NULL;
     size_t n = sensor_device_list_of(a->store, person, &arena, &devices);
     db_run(a->store->db, FROM_REGISTER " WHERE d.person = ?1" OR_REPLACE IF_UNMOVED_OR_2, "si",
@@ -95,7 +96,6 @@ static void follow_entry(struct application *a, const char *person, int64_t move
             sensor_home_release(a, devices[i].entry);
         }
     }
-    arena_fini(&arena);
 }
 
 void sensor_home_follow(struct application *a)

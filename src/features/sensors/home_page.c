@@ -36,11 +36,10 @@ void sensor_home_ask(struct ledger_call *call, const struct sensor_device *devic
     if (device->has_new_address) {
         put_answer(call, device, &person, "moved", NULL);
     }
-    json_t *entry = ledger_open(call, device->entry);
+    json_auto_t *entry = ledger_open(call, device->entry);
     put_answer(
         call, device, &person, "stayed",
         json_pack("{ss ss}", "unit", row_text(entry, "unit"), "room", row_text(entry, "room")));
-    json_decref(entry);
     ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                            .id = "sensor.removed",
                                            .icon = "close",

@@ -101,7 +101,7 @@ static const char *read_onenet(const json_t *root, struct arena *arena, struct s
     out->msg = field_text(root, "msg", arena);
     out->nonce = field_text(root, "nonce", arena);
     out->signature = field_text(root, "signature", arena);
-    json_t *msg = load_json(out->msg, strlen(out->msg));
+    json_auto_t *msg = load_json(out->msg, strlen(out->msg));
     json_t *data = json_object_get(msg, "data"), *params = json_object_get(data, "params");
     bool is_object = json_is_object(msg);
     out->device = field_text(msg, "deviceName", arena);
@@ -124,7 +124,6 @@ static const char *read_onenet(const json_t *root, struct arena *arena, struct s
     out->identity = id[0] != '\0' ? arena_printf(arena, "%s/%s", id, out->msg)
                                   : arena_printf(arena, "%lld/%s", (long long)out->at, out->msg);
     add_values(out, params, 1, arena);
-    json_decref(msg);
     return is_object ? NULL : "msg must be a string that holds a JSON object. Turn encryption off.";
 }
 
@@ -151,9 +150,8 @@ const char *sensor_push_parse(enum sensor_format format, const char *body, size_
 {
     const char *problem = NULL;
     *out = (struct sensor_push){.device = "", .msg = "", .nonce = "", .signature = ""};
-    json_t *root = len <= SENSOR_PUSH_MAX ? load_json(body, len) : NULL;
+    json_auto_t *root = len <= SENSOR_PUSH_MAX ? load_json(body, len) : NULL;
     if (!json_is_object(root)) {
-        json_decref(root);
         return "The body must be a JSON object of at most 32 kB.";
     }
     out->identity = arena_strndup(arena, body, len);
@@ -164,7 +162,6 @@ const char *sensor_push_parse(enum sensor_format format, const char *body, size_
     } else {
         read_plain(root, arena, out);
     }
-    json_decref(root);
     if (problem == NULL && (out->device[0] == '\0' || strlen(out->device) >= SENSOR_CODE_SIZE)) {
         problem = "The push must name its device in at most 64 bytes.";
     }

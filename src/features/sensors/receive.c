@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/later.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/domain/number.h"
@@ -68,11 +69,10 @@ static void submit(struct report *report, enum op_kind kind, const char *event, 
     json_object_set_new(body, "station", json_string(report->device.station));
     json_object_set_new(body, "via", json_string("sensor"));
     json_object_set_new(body, "at", json_integer(report->at));
-    char *text = json_dumps(body, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
     if (!is_submitted(report, kind, event)) {
         due_submit(store, kind, make_key(report, event), 0, text, report->now);
     }
-    free(text);
     json_decref(body);
     report->catalogue = store_catalogue_locked(store);
 }

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/keys.h"
 #include "core/staff/administration.h"
@@ -117,9 +118,9 @@ size_t sensor_source_list(struct store *store, struct arena *arena, struct senso
 static void make_secret(const struct env *env, char out[SENSOR_SECRET_SIZE])
 {
     unsigned char random[SENSOR_SECRET_SIZE / 2];
+    SCOPED_WIPE(random);
     env->random(env->ctx, random, sizeof random);
     hex_encode(random, sizeof random, out);
-    keys_wipe(random, sizeof random);
 }
 
 enum status sensor_source_add(struct store *store, struct sensor_source *source,

@@ -14,13 +14,12 @@ static json_t *foresee_end(struct back_trial *back, struct publication_row *row,
     int64_t begun = row->revision;
     json_t *after = turn_foresee(trial->features, row, others, trial->base, studio_today(trial));
     row->revision = begun;
-    json_t *undoing = completion_find_undoing(store, row, trial->base, after);
+    json_auto_t *undoing = completion_find_undoing(store, row, trial->base, after);
     back->needs_completion = undoing != NULL;
     json_t *settled =
         undoing != NULL && back->world.resettle != NULL
             ? back->world.resettle(store, trial->station, after, undoing, true, studio_today(trial))
             : NULL;
-    json_decref(undoing);
     if (settled == NULL) {
         return after;
     }
@@ -38,11 +37,10 @@ static void load_end(struct back_trial *back, const struct publication *ending)
     for (size_t i = 0; i < rows.n; i++) {
         struct publication_row *row = &rows.all[i];
         if (row->state == PUBLICATION_IN_FORCE && str_equal(row->station, trial->station)) {
-            json_t *after = foresee_end(back, row, others);
+            json_auto_t *after = foresee_end(back, row, others);
             json_t *edits = edits_between(trial->features, trial->base, after);
             tile_order_restate(edits, trial->base, after, false);
             studio_step_to(trial, edits);
-            json_decref(after);
         } else if (row->state == PUBLICATION_PLANNED && str_equal(row->station, trial->station) &&
                    edits_are_daily(trial->features, row->edits)) {
             /* Today's content stays, but visitors may have booked by the planned timetable. */

@@ -21,7 +21,7 @@ static json_t *merge_into_season(const struct studio *studio, const json_t *copy
                                  const json_t *season, enum merge_rule rule)
 {
     const char *usual = json_word(copy_menu(studio->copy, json_word(season, "audience")), "id");
-    json_t *edits = json_array();
+    json_auto_t *edits = json_array();
     for (size_t i = 0; i < json_array_size(studio->edits); i++) {
         struct edit edit = edit_at(studio->edits, i);
         if (thing_kind(&edit.thing) == CONTENT_MENU && str_equal(edit.thing.id, usual) &&
@@ -36,7 +36,6 @@ static json_t *merge_into_season(const struct studio *studio, const json_t *copy
         copy, edits);
     json_t *after = json_incref(outcome.copy);
     outcome_fini(&outcome);
-    json_decref(edits);
     return after;
 }
 
@@ -46,12 +45,11 @@ static json_t *carry_to_season(const struct studio *studio, const json_t *copy,
                                const json_t *season)
 {
     json_t *after = merge_into_season(studio, copy, season, MERGE_YIELD);
-    json_t *carried = edits_between(studio->features, copy, after);
+    json_auto_t *carried = edits_between(studio->features, copy, after);
     if (edits_count(carried) == 0) {
         json_decref(after);
         after = merge_into_season(studio, copy, season, MERGE_PREVAIL);
     }
-    json_decref(carried);
     return after;
 }
 
@@ -71,8 +69,8 @@ static void put_season(struct maker *maker, const json_t *copy, const json_t *se
 {
     const struct studio *studio = maker->studio;
     struct thing thing = {"season", json_word(season, "id"), "", ""};
-    json_t *after = carry_to_season(studio, copy, season);
-    json_t *lacking = edits_between(studio->features, copy, after);
+    json_auto_t *after = carry_to_season(studio, copy, season);
+    json_auto_t *lacking = edits_between(studio->features, copy, after);
     const char **parts = arena_array(maker->arena, json_array_size(lacking) + 1, sizeof *parts);
     size_t n = 0;
     for (size_t i = 0; i < json_array_size(lacking); i++) {
@@ -95,8 +93,6 @@ static void put_season(struct maker *maker, const json_t *copy, const json_t *se
                                         .line = text_join(maker->arena, maker->lang, parts, n),
                                         .deed = DEED(maker, .run = deed.run, .thing = thing)});
     }
-    json_decref(lacking);
-    json_decref(after);
 }
 
 /* Returns the draft's content with the seasons of planned publications. The caller owns it. */
@@ -107,7 +103,7 @@ static json_t *add_planned_seasons(const struct studio *studio)
         const struct publication *one = &studio->records[r].publication;
         bool is_planned = one->state <= PUBLICATION_PLANNED && !one->is_going_back &&
                           one->starts_at > studio->now;
-        json_t *edits = is_planned ? json_loads(one->edits, 0, NULL) : NULL;
+        json_auto_t *edits = is_planned ? json_loads(one->edits, 0, NULL) : NULL;
         for (size_t i = 0; i < json_array_size(edits); i++) {
             struct edit edit = edit_at(edits, i);
             if (thing_kind(&edit.thing) == CONTENT_SEASON && edit_is_whole(&edit) &&
@@ -118,7 +114,6 @@ static json_t *add_planned_seasons(const struct studio *studio)
                 copy = extended;
             }
         }
-        json_decref(edits);
     }
     return copy;
 }

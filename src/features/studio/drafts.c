@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "features/studio/home_draft.h"
 #include "features/studio/object_batch.h"
@@ -129,7 +130,7 @@ static void find_key(const struct studio *studio, json_t *own, const char *addre
 void studio_open_draft(struct studio *studio, const char *address, const struct thing *thing)
 {
     char key[DRAFT_KEY_SIZE];
-    json_t *own = list_own(studio);
+    json_auto_t *own = list_own(studio);
     if (json_object_get(own, studio->onward.key) == NULL) {
         studio->onward.address = 0;
     }
@@ -142,7 +143,6 @@ void studio_open_draft(struct studio *studio, const char *address, const struct 
     } else {
         find_key(studio, own, address, thing, key);
     }
-    json_decref(own);
     studio_switch_draft(studio, key, NULL);
 }
 
@@ -162,7 +162,7 @@ bool studio_is_about_draft(const char *path)
 
 void studio_open_draft_of_path(struct studio *studio, const char *path, bool is_changing)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct place place = place_of_path(path, &arena);
     if (studio_is_about_draft(path)) {
         studio_open_last_draft(studio);
@@ -177,7 +177,6 @@ void studio_open_draft_of_path(struct studio *studio, const char *path, bool is_
     } else {
         studio_open_draft(studio, path, NULL);
     }
-    arena_fini(&arena);
 }
 
 void studio_open_last_draft(struct studio *studio)
@@ -274,7 +273,7 @@ const char *studio_publish_unless_warned(struct studio *studio, struct object_se
     if (!studio_has_one_step(studio)) {
         return NULL;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct studio_world world = studio->back->world;
     studio_follow(studio, &world);
     struct studio_page page = studio_page(studio, STUDIO_REVIEW, lang, &arena);
@@ -283,6 +282,5 @@ const char *studio_publish_unless_warned(struct studio *studio, struct object_se
         is_warned = is_warned || (is_warning(part) && !is_among(part, known) &&
                                   !is_permanent(studio, part, lang, &arena));
     }
-    arena_fini(&arena);
     return is_warned ? NULL : objects_publish(studio, lang).body;
 }

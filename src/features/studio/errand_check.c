@@ -9,12 +9,11 @@ static void confirm(struct doing *doing, const struct studio_deed *deed)
 {
     const struct thing thing = {"page", deed->thing.id, "", "card"};
     json_t *after = json_copy(doing->studio->copy);
-    json_t *card = json_deep_copy(json_object_get(copy_holder(after, &thing), "card"));
+    json_auto_t *card = json_deep_copy(json_object_get(copy_holder(after, &thing), "card"));
     if (card != NULL) {
         json_object_set_new(card, "checked", json_make_day(studio_today(doing->studio)));
         (void)copy_set(after, &thing, card);
     }
-    json_decref(card);
     (void)studio_step(doing->studio, after, STEP_LENIENT, doing->lang);
 }
 

@@ -5,6 +5,7 @@
  * or empty for the draft. STEP is empty for the name, STEP_INSTEAD, or a tab of group_choices.c. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/offer.h"
 #include "core/i18n/msg/editor.h"
@@ -163,7 +164,7 @@ static void toggle(struct doing *doing, const struct studio_deed *deed)
 
 void studio_choose(struct studio *studio, const char *path, const char *const *ids, size_t n)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct place place = place_of_path(path, &arena);
     json_t *answers = keep_answers(studio, &place, &arena), *holds = json_array();
     json_object_del(answers, STEP_INSTEAD);
@@ -172,13 +173,12 @@ void studio_choose(struct studio *studio, const char *path, const char *const *i
         size_t len = strcspn(ids[i], ".");
         const char *word = arena_strndup(&arena, ids[i], len),
                    *id = ids[i] + len + (ids[i][len] == '.');
-        json_t *entry = json_pack("{s:s}", word, id);
+        json_auto_t *entry = json_pack("{s:s}", word, id);
         if (str_equal(word, STEP_INSTEAD) || str_equal(word, GROUP_LOOK)) {
             json_object_set_new(answers, word, json_string(id));
         } else if (groups_parse_member(entry).id != NULL) {
             json_array_append(holds, entry);
         }
-        json_decref(entry);
     }
     /* The form lists the things in its own order, which is no wish of the member's. */
     const json_t *before = json_object_get(answers, KEY_HOLDS);
@@ -191,7 +191,6 @@ void studio_choose(struct studio *studio, const char *path, const char *const *i
         }
     }
     json_object_set_new(answers, KEY_HOLDS, holds);
-    arena_fini(&arena);
 }
 
 /* ---- the pages ---- */
@@ -286,7 +285,7 @@ bool studio_make_group(struct maker *maker)
                         &maker->key)) {
         return false;
     }
-    json_t *answers = read_answers(maker->studio, place, maker->arena);
+    json_auto_t *answers = read_answers(maker->studio, place, maker->arena);
     maker->page.title = T(maker, is_new ? MSG_STUDIO_ADD : MSG_GROUP_CHANGE);
     maker_put_news(maker);
     if (!view->is_at_kiosk || place->more[0] == '\0' || json_object_get(answers, "name") == NULL) {
@@ -298,6 +297,5 @@ bool studio_make_group(struct maker *maker)
     } else {
         ask_things(maker, answers);
     }
-    json_decref(answers);
     return true;
 }

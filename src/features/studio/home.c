@@ -3,6 +3,7 @@
  * page that other content changes go through. */
 #include "features/studio/home.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/studio.h"
 #include "features/studio/objects_private.h"
@@ -165,13 +166,12 @@ bool home_report(struct studio *studio, enum lang lang)
             return false;
         }
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     bool is_edit = studio->sending == OP_EDIT;
     studio_say(studio, OUTLINE_GOOD,
                text_fmt(&arena, lang, is_edit ? MSG_LIVE_HOME_PUBLISHED : MSG_STUDIO_UNDONE,
                         describe_change(studio, lang, &arena)));
     studio->home.offers_take_back = is_edit;
-    arena_fini(&arena);
     return true;
 }
 

@@ -77,14 +77,13 @@ static const char *choose_when(const json_t *edits)
 static void put_buttons(struct maker *maker, const json_t *edits)
 {
     const struct thing tile = thing_of_holder(&maker->place.thing);
-    json_t *ids = tiles_list_offered(maker, maker->studio->copy);
+    json_auto_t *ids = tiles_list_offered(maker, maker->studio->copy);
     int at = json_place(ids, tile.item);
     if (at >= 0) {
         put_move(maker, "front", MSG_LIVE_HOME_FRONT, ids, at > 0 ? 0 : -1);
         put_move(maker, "forward", MSG_LIVE_HOME_FORWARD, ids, at - 1);
         put_move(maker, "backward", MSG_LIVE_HOME_BACKWARD, ids, at + 1);
     }
-    json_decref(ids);
     put_part(maker, OUTLINE_BUTTON, "name", MSG_STUDIO_RENAME,
              link_to(maker, "quick", tile, "name"));
     put_part(maker, OUTLINE_BUTTON, "details", MSG_LIVE_HOME_DETAILS,

@@ -90,13 +90,10 @@ struct edit_outcome impact_try_at(const struct studio *studio, const char *stati
             (void)edit_apply(before, &edit);
         }
     }
-    json_t *theirs = edits_for_station(studio->edits, studio->base, before, station);
-    struct edit_outcome outcome =
-        outcome_work_out((struct outcome_rules){studio->features, NULL, studio_today(studio),
-                                                MERGE_PREVAIL, false, false},
-                         before, theirs);
-    json_decref(theirs);
-    return outcome;
+    json_auto_t *theirs = edits_for_station(studio->edits, studio->base, before, station);
+    return outcome_work_out((struct outcome_rules){studio->features, NULL, studio_today(studio),
+                                                   MERGE_PREVAIL, false, false},
+                            before, theirs);
 }
 
 /* Returns the names of the chosen stations that cannot use all of the draft. The caller owns them.
@@ -109,14 +106,13 @@ static json_t *list_missed(const struct survey *survey, const struct impact *imp
     json_object_foreach(studio->stations, id, name)
     {
         if (!studio->is_at_kiosk && studio->taken_back == NULL && impact_goes_to(studio, id)) {
-            json_t *before = publication_read_content(survey->store, id);
+            json_auto_t *before = publication_read_content(survey->store, id);
             struct edit_outcome outcome = impact_try_at(studio, id, before);
             if (leftovers_count(outcome.leftover) > 0 ||
                 json_array_size(outcome.accepted) + impact->stations_len == 0) {
                 json_array_append(missed, name);
             }
             outcome_fini(&outcome);
-            json_decref(before);
         }
     }
     return missed;
@@ -459,7 +455,7 @@ const struct impact *impact_read(const struct studio *studio, struct store *stor
                          store_setting_get(store, "phones", phones, sizeof phones) &&
                          str_equal(phones, "on");
     list_stations(&survey, impact);
-    json_t *missed = list_missed(&survey, impact);
+    json_auto_t *missed = list_missed(&survey, impact);
     impact->misses_stations = json_array_size(missed) > 0;
     for (survey.lang = 0; survey.lang < LANG_COUNT; survey.lang++) {
         survey.tail = &impact->notes[survey.lang];
@@ -486,6 +482,5 @@ const struct impact *impact_read(const struct studio *studio, struct store *stor
             note_buildings(&survey);
         }
     }
-    json_decref(missed);
     return impact;
 }

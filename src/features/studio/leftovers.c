@@ -1,6 +1,7 @@
 /* Shows the changes that a publication could not make, and lets staff make or dismiss them. */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/studio.h"
 #include "features/publishing/leftover.h"
@@ -36,11 +37,10 @@ static const char *say_leftover(const struct wording *wording, const json_t *lef
 static const char *summarise(const struct wording *wording, const struct publication *publication)
 {
     enum { QUOTED = 60 };
-    json_t *leftovers = read_leftovers(wording->features, publication);
+    json_auto_t *leftovers = read_leftovers(wording->features, publication);
     size_t n = json_array_size(leftovers);
     const char *what = n > 0 ? words_brief(wording, say_leftover(wording, leftovers, 0), QUOTED)
                              : text_get(wording->lang, MSG_STUDIO_RECORD);
-    json_decref(leftovers);
     if (n > 1) {
         what = text_fmt(wording->arena, wording->lang, MSG_STUDIO_AND_MORE, what,
                         text_number(wording->arena, (int64_t)n));
@@ -78,23 +78,20 @@ const char *leftovers_remind(struct store *store, const struct member *member, c
     if (latest == NULL) {
         return NULL;
     }
-    json_t *copy = publication_read_content(store, station);
+    json_auto_t *copy = publication_read_content(store, station);
     struct wording wording = {store_mechanisms(store), copy, lang,
                               day_of_instant(latest->changed_at), arena};
     const char *said = text_fmt(arena, lang, MSG_LEFTOVER_REMINDER, say_trouble(&wording, latest),
                                 summarise(&wording, latest));
-    json_decref(copy);
     return count > 1 ? text_fmt(arena, lang, MSG_LEFTOVER_MORE, said, text_number(arena, count - 1))
                      : said;
 }
 
 bool leftovers_were_made(const struct studio *studio, const struct publication *publication)
 {
-    json_t *leftovers =
+    json_auto_t *leftovers =
         publication->needs_attention ? NULL : read_leftovers(studio->features, publication);
-    bool were = leftovers_count(leftovers) > 0 && leftovers_are_done(leftovers, studio->base);
-    json_decref(leftovers);
-    return were;
+    return leftovers_count(leftovers) > 0 && leftovers_are_done(leftovers, studio->base);
 }
 
 bool leftovers_put_links(struct maker *maker)
@@ -129,7 +126,7 @@ static void dismiss(struct doing *doing, const struct studio_deed *deed)
 static void put_choices(struct maker *maker, const struct publication *publication,
                         const json_t *possible)
 {
-    char *text = json_dumps(possible, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(possible, JSON_COMPACT);
     if (json_array_size(possible) > 0) {
         maker_put(maker, (struct outline_part){.kind = OUTLINE_CHOICE,
                                                .id = "leftover-take",
@@ -148,7 +145,6 @@ static void put_choices(struct maker *maker, const struct publication *publicati
                                     .line = T(maker, MSG_LEFTOVER_DISMISS_LINE),
                                     .is_final = true,
                                     .deed = DEED(maker, .run = dismiss, .word = publication->id)});
-    free(text);
 }
 
 static enum msg choose_heading(const struct publication *publication)
@@ -164,8 +160,8 @@ void leftovers_put(struct maker *maker, const struct publication *publication)
     if (leftovers_were_made(maker->studio, publication)) {
         return;
     }
-    json_t *leftovers = read_leftovers(maker->studio->features, publication);
-    json_t *possible = json_array();
+    json_auto_t *leftovers = read_leftovers(maker->studio->features, publication);
+    json_auto_t *possible = json_array();
     if (json_array_size(leftovers) > 0) {
         maker_put_heading(maker, T(maker, choose_heading(publication)));
     }
@@ -186,6 +182,4 @@ void leftovers_put(struct maker *maker, const struct publication *publication)
     if (publication->needs_attention) {
         put_choices(maker, publication, possible);
     }
-    json_decref(possible);
-    json_decref(leftovers);
 }

@@ -98,8 +98,9 @@ static json_t *make_text_of(enum msg message)
 static void put_keys(struct doing *doing, json_t *keys)
 {
     const char *id = doing->place.thing.id;
-    json_t *object = id[0] != '\0' ? objects_get(doing->studio, CONTENT_SERIES, id) : json_object();
-    json_t *was = json_copy(object);
+    json_auto_t *object =
+        id[0] != '\0' ? objects_get(doing->studio, CONTENT_SERIES, id) : json_object();
+    json_auto_t *was = json_copy(object);
     json_object_update(object, keys);
     bool was_booked = json_integer_value(json_object_get(was, "capacity")) > 0;
     if (was_booked && json_integer_value(json_object_get(object, "capacity")) > 0) {
@@ -108,7 +109,6 @@ static void put_keys(struct doing *doing, json_t *keys)
         event_defaults_begin(object);
         event_defaults_complete(object, studio_today(doing->studio));
     }
-    json_decref(was);
     struct object_result result = objects_put(
         doing->studio, &(struct object_change){.kind = CONTENT_SERIES, .id = id, .object = object},
         doing->lang, doing->arena);
@@ -118,7 +118,6 @@ static void put_keys(struct doing *doing, json_t *keys)
         doing->next =
             path_make(doing->arena, "activity", &(struct thing){"all", result.id, "", ""}, "");
     }
-    json_decref(object);
     json_decref(keys);
 }
 
@@ -243,12 +242,11 @@ static void ask_weekdays(struct maker *maker, int mask)
 
 static void ask_date(struct maker *maker, day_number day)
 {
-    json_t *chosen = day != 0 ? json_make_day(day) : NULL;
+    json_auto_t *chosen = day != 0 ? json_make_day(day) : NULL;
     maker_put_days(maker, &(struct days){.shown = day,
                                          .least = studio_today(maker->studio),
                                          .chosen = chosen,
                                          .deed = {.run = choose_days, .word = "d"}});
-    json_decref(chosen);
 }
 
 static void put_rhythm(struct maker *maker, const char *id, enum msg label, const char *days)

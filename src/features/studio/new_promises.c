@@ -59,9 +59,8 @@ static const char *say_times(const struct wording *wording, const struct edit *e
 static const char *say_loan(const struct wording *wording, const json_t *lendable)
 {
     const char *unit = json_object_get(lendable, "days") != NULL ? "days" : "hours";
-    json_t *period = json_pack("{ss sO*}", "unit", unit, "n", json_object_get(lendable, unit));
+    json_auto_t *period = json_pack("{ss sO*}", "unit", unit, "n", json_object_get(lendable, unit));
     const char *length = stated_say_limit(period, wording->lang, wording->arena);
-    json_decref(period);
     return join(wording,
                 length[0] != '\0'
                     ? text_fmt(wording->arena, wording->lang, MSG_PROGRAMMES_LOAN_PERIOD, length)

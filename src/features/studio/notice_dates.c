@@ -84,11 +84,10 @@ static void use_dates(struct doing *doing, const struct studio_deed *deed)
     json_t *after = json_copy(doing->studio->copy);
     for (size_t i = 0; i < sizeof text_keys / sizeof text_keys[0]; i++) {
         struct thing text = {"notice", deed->thing.id, "", text_keys[i]};
-        json_t *dated = make_dated(doing->studio, &text, doing->arena);
+        json_auto_t *dated = make_dated(doing->studio, &text, doing->arena);
         if (dated != NULL) {
             (void)copy_set(after, &text, dated);
         }
-        json_decref(dated);
     }
     (void)studio_step(doing->studio, after, STEP_LENIENT, doing->lang);
 }
@@ -98,15 +97,14 @@ static void put_offer(struct maker *maker, const char *id)
     enum { QUOTED_MAX = 60 };
     const char *line = NULL;
     for (size_t i = 0; i < sizeof text_keys / sizeof text_keys[0]; i++) {
-        json_t *dated = make_dated(maker->studio, &(struct thing){"notice", id, "", text_keys[i]},
-                                   maker->arena);
+        json_auto_t *dated = make_dated(
+            maker->studio, &(struct thing){"notice", id, "", text_keys[i]}, maker->arena);
         if (dated != NULL) {
             const char *quoted =
                 words_brief(&maker->wording, json_text(dated, maker->lang), QUOTED_MAX);
             line =
                 line != NULL ? FORMAT(maker, "%s · %s", line, quoted) : maker_keep(maker, quoted);
         }
-        json_decref(dated);
     }
     if (line != NULL) {
         maker_put_note(maker, OUTLINE_CAUTION, T(maker, MSG_NOTICE_DATES_WARNING), NULL);

@@ -188,11 +188,9 @@ static bool lacks_way(const struct mechanism *const *features, const json_t *aft
 
 bool objects_needs_tile(const struct studio *studio, enum content_kind kind)
 {
-    json_t *object = json_pack("{ss}", "id", "?");
-    bool does = lacks_way(studio->features, studio->copy,
-                          &(struct thing){.kind = content_kind_word(kind)}, object);
-    json_decref(object);
-    return does;
+    json_auto_t *object = json_pack("{ss}", "id", "?");
+    return lacks_way(studio->features, studio->copy,
+                     &(struct thing){.kind = content_kind_word(kind)}, object);
 }
 
 size_t objects_advise(const struct wording *wording, const json_t *after, const struct thing *thing,

@@ -84,7 +84,7 @@ static struct object_sentences list_obstacles(const struct studio *studio, const
 {
     struct obstacles obstacles = {arena_array(arena, OBSTACLES_MAX, sizeof(const char *)), 0};
     const struct wording wording = {studio->features, after, lang, studio_today(studio), arena};
-    json_t *step = edits_between(studio->features, studio->copy, after);
+    json_auto_t *step = edits_between(studio->features, studio->copy, after);
     for (size_t i = 0; i < json_array_size(step); i++) {
         struct edit edit = edit_at(step, i);
         add_once(&obstacles, refuse_edit(studio, after, &edit, lang));
@@ -103,30 +103,26 @@ static struct object_sentences list_obstacles(const struct studio *studio, const
     }
     add_once(&obstacles, objects_refuse_size(studio, after, edits, lang, arena));
     add_once(&obstacles, studio->body.len > 0 ? text_get(lang, MSG_OBJECTS_SENDING) : NULL);
-    json_decref(step);
     return (struct object_sentences){obstacles.all, obstacles.n};
 }
 
 struct object_sentences objects_try_batch(const struct studio *studio, const json_t *after,
                                           enum lang lang, struct arena *arena)
 {
-    json_t *edits = edits_between(studio->features, studio->base, after);
-    struct object_sentences obstacles = list_obstacles(studio, after, edits, false, lang, arena);
-    json_decref(edits);
-    return obstacles;
+    json_auto_t *edits = edits_between(studio->features, studio->base, after);
+    return list_obstacles(studio, after, edits, false, lang, arena);
 }
 
 /* Most drafts have no problem at all, and then one check does for the step and for the draft. */
 bool objects_put_batch(struct studio *studio, const json_t *after, enum lang lang,
                        struct arena *arena)
 {
-    json_t *edits = edits_between(studio->features, studio->base, after);
+    json_auto_t *edits = edits_between(studio->features, studio->base, after);
     bool is_flawless =
         edits_check(studio->features, after, edits, studio_today(studio), lang, arena).n == 0;
     studio->flawless = is_flawless ? after : NULL;
     bool is_put = list_obstacles(studio, after, edits, is_flawless, lang, arena).n == 0 &&
                   objects_step(studio, json_copy((json_t *)after), lang);
     studio->flawless = NULL;
-    json_decref(edits);
     return is_put;
 }

@@ -86,13 +86,11 @@ static json_t *normalise(const json_t *value)
  * text, so the object itself never becomes a string. */
 static json_t *normalise_object(const json_t *object)
 {
-    json_t *named = json_is_object(object) ? json_copy((json_t *)object) : json_object();
+    json_auto_t *named = json_is_object(object) ? json_copy((json_t *)object) : json_object();
     if (json_object_get(named, "id") == NULL) {
         json_object_set_new(named, "id", json_null());
     }
-    json_t *copy = normalise(named);
-    json_decref(named);
-    return copy;
+    return normalise(named);
 }
 
 static const json_t *get_key(const json_t *object, const char *key)
@@ -134,7 +132,8 @@ static void change_keys(struct attempt *attempt, const json_t *current, const js
 {
     struct editable_key keys[EDITABLE_KEYS_MAX];
     size_t n = editable_keys(attempt->studio->features, attempt->change->kind, keys);
-    json_t *seen = attempt->change->seen != NULL ? normalise_object(attempt->change->seen) : NULL;
+    json_auto_t *seen =
+        attempt->change->seen != NULL ? normalise_object(attempt->change->seen) : NULL;
     for (size_t i = 0; i < n; i++) {
         struct edit theirs = {attempt->thing, get_key(seen != NULL ? seen : current, keys[i].name),
                               get_key(current, keys[i].name)};
@@ -152,7 +151,6 @@ static void change_keys(struct attempt *attempt, const json_t *current, const js
         }
         (void)copy_set(attempt->after, &theirs.thing, wanted);
     }
-    json_decref(seen);
 }
 
 /* An activity that gets a room takes place there, unless the editor has named another place. */
@@ -199,7 +197,7 @@ static bool apply(struct attempt *attempt)
     if (attempt->errors > 0) {
         return false;
     }
-    json_t *object = normalise_object(change->object);
+    json_auto_t *object = normalise_object(change->object);
     objects_name_entries(studio, change->kind, object);
     follow_new_limits(change->seen != NULL ? change->seen : current, object,
                       attempt->wording.arena);
@@ -211,7 +209,6 @@ static bool apply(struct attempt *attempt)
     } else {
         change_keys(attempt, current, object);
     }
-    json_decref(object);
     return !is_new || attempt->errors == 0;
 }
 
@@ -223,10 +220,9 @@ static void drop_old_english(struct attempt *attempt)
     json_decref(attempt->after);
     attempt->after = after;
     if (copy_holder(studio->copy, &attempt->thing) == NULL) {
-        json_t *object = objects_drop_old_english(NULL, attempt->change->seen,
-                                                  copy_holder(after, &attempt->thing));
+        json_auto_t *object = objects_drop_old_english(NULL, attempt->change->seen,
+                                                       copy_holder(after, &attempt->thing));
         (void)copy_set(after, &attempt->thing, object);
-        json_decref(object);
     }
 }
 
@@ -236,7 +232,7 @@ static void drop_old_english(struct attempt *attempt)
 static void keep_private(struct attempt *attempt, const json_t *before)
 {
     const json_t *marks = guard_find_marks(attempt->studio->marks, &attempt->thing);
-    json_t *object = json_deep_copy(copy_holder(attempt->after, &attempt->thing));
+    json_auto_t *object = json_deep_copy(copy_holder(attempt->after, &attempt->thing));
     struct privacy_loss loss = privacy_find_loss(marks, before, object);
     while (loss.kind == PRIVACY_FREE_TEXT) {
         json_object_set_new(json_array_get(json_object_get(object, "fields"), loss.field), "class",
@@ -250,7 +246,6 @@ static void keep_private(struct attempt *attempt, const json_t *before)
         refuse(attempt, arena_printf(attempt->wording.arena, "fields.%zu.class", loss.field),
                MSG_OBJECTS_STAYS_PERSONAL);
     }
-    json_decref(object);
 }
 
 /* The hub has the first rule too (features/publishing/guard.h). It cannot know what a copy was made
@@ -266,7 +261,7 @@ static void check_privacy(struct attempt *attempt)
 
 static void check_letter(struct attempt *attempt, const json_t *queue)
 {
-    json_t *all = copy_list(attempt->after, attempt->thing.kind);
+    json_auto_t *all = copy_list(attempt->after, attempt->thing.kind);
     for (size_t i = 0; i < json_array_size(all); i++) {
         const json_t *other = json_array_get(all, i);
         if (other != queue && str_equal(json_word(other, "letter"), json_word(queue, "letter"))) {
@@ -275,7 +270,6 @@ static void check_letter(struct attempt *attempt, const json_t *queue)
                             words_of_object(&attempt->wording, attempt->thing.kind, other)));
         }
     }
-    json_decref(all);
 }
 
 /* ---- the checker ---- */
@@ -303,7 +297,7 @@ static void run_checker(struct attempt *attempt)
 {
     const struct studio *studio = attempt->studio;
     const struct wording *wording = &attempt->wording;
-    json_t *edits = edits_between(studio->features, studio->base, attempt->after);
+    json_auto_t *edits = edits_between(studio->features, studio->base, attempt->after);
     /* The object is checked even if it is unchanged, so that its form opens with its warnings. */
     json_t *checked = json_copy(edits);
     json_array_append_new(
@@ -316,7 +310,6 @@ static void run_checker(struct attempt *attempt)
     }
     add_problem(attempt, CONTENT_ERROR, "",
                 objects_refuse_size(studio, attempt->after, edits, wording->lang, wording->arena));
-    json_decref(edits);
 }
 
 /* During a season, visitors do not see the usual menu that gets the tile. */
@@ -337,7 +330,7 @@ static void check_season(struct attempt *attempt, enum visitor visitor)
 static void place_tiles(struct attempt *attempt)
 {
     const struct object_change *change = attempt->change;
-    json_t *without = json_copy(attempt->after);
+    json_auto_t *without = json_copy(attempt->after);
     bool is_unreached = false;
     objects_update_tiles(attempt->studio, attempt->after, attempt->wording.arena);
     for (enum visitor visitor = 0; visitor < VISITOR_COUNT; visitor++) {
@@ -366,7 +359,6 @@ static void place_tiles(struct attempt *attempt)
         add_problem(attempt, CONTENT_WARNING, OBJECT_PATH_HOMES,
                     text_get(attempt->wording.lang, MSG_OBJECTS_NO_WAY));
     }
-    json_decref(without);
 }
 
 /* Advice knows the earlier version too, so it replaces the checker's warning about the same box. */
@@ -470,10 +462,9 @@ struct object_result objects_put(struct studio *studio, const struct object_chan
 {
     json_t *after = NULL;
     struct object_result result = objects_try(studio, change, lang, arena, &after);
-    json_t *before = json_incref(json_array_get(studio->history, studio->step));
+    json_auto_t *before = json_incref(json_array_get(studio->history, studio->step));
     bool is_busy = after != NULL && !objects_step(studio, after, lang);
     result.is_step = json_array_get(studio->history, studio->step) != before;
-    json_decref(before);
     if (is_busy) {
         struct object_problem *busy = arena_alloc(arena, sizeof *busy);
         *busy = (struct object_problem){CONTENT_ERROR, "", text_get(lang, MSG_OBJECTS_SENDING)};

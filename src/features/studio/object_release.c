@@ -37,7 +37,7 @@ static bool remove_id(json_t *value, const char *path, const char *id)
 static void release_from(json_t *after, const struct thing *holder, const struct thing *retired)
 {
     const uint64_t events = KIND(SERIES) | KIND(ROOM) | KIND(OCCASION);
-    json_t *object = json_deep_copy(copy_holder(after, holder));
+    json_auto_t *object = json_deep_copy(copy_holder(after, holder));
     for (size_t i = 0; i < sizeof mentions / sizeof mentions[0]; i++) {
         if (str_equal(mentions[i].kind, holder->kind)) {
             (void)remove_id(object, mentions[i].path, retired->id);
@@ -53,12 +53,11 @@ static void release_from(json_t *after, const struct thing *holder, const struct
     if (!counts_all || (events >> thing_kind(retired) & 1U) != 0) {
         (void)copy_set(after, holder, thing_kind(holder) == CONTENT_BROADCAST ? NULL : object);
     }
-    json_decref(object);
 }
 
 void objects_release(const struct wording *wording, json_t *after, const struct thing *retired)
 {
-    json_t *edits = edits_between(wording->features, wording->copy, after);
+    json_auto_t *edits = edits_between(wording->features, wording->copy, after);
     struct content_problems problems =
         edits_check(wording->features, after, edits, wording->today, wording->lang, wording->arena);
     for (size_t i = 0; i < problems.errors; i++) {
@@ -67,5 +66,4 @@ void objects_release(const struct wording *wording, json_t *after, const struct 
             release_from(after, &(struct thing){error->kind, error->id, "", ""}, retired);
         }
     }
-    json_decref(edits);
 }

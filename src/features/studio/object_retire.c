@@ -48,7 +48,7 @@ static const char *name_holder(const struct retiring *retiring, const char *kind
 static void list_released(struct retiring *retiring)
 {
     const struct studio *studio = retiring->studio;
-    json_t *edits = edits_between(studio->features, studio->copy, retiring->after);
+    json_auto_t *edits = edits_between(studio->features, studio->copy, retiring->after);
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         if (thing_equal(&edit.thing, &retiring->thing) || !edits_tell_of(edits, &edit)) {
@@ -66,7 +66,6 @@ static void list_released(struct retiring *retiring)
                                                              : words.what);
         }
     }
-    json_decref(edits);
 }
 
 static void add_user(struct retiring *retiring, const struct content_problem *error,
@@ -126,7 +125,7 @@ static void list_errors(struct retiring *retiring)
     const struct studio *studio = retiring->studio;
     const struct wording *wording = &retiring->wording;
     /* An object that only the draft had leaves no edit, but its users are checked as changed. */
-    json_t *edits = edits_between(studio->features, studio->base, retiring->after);
+    json_auto_t *edits = edits_between(studio->features, studio->base, retiring->after);
     struct content_problems problems = edits_check(studio->features, retiring->after, edits,
                                                    wording->today, wording->lang, wording->arena);
     for (size_t i = 0; i < problems.errors; i++) {
@@ -145,7 +144,6 @@ static void list_errors(struct retiring *retiring)
     }
     add_once(&retiring->obstacles,
              objects_refuse_size(studio, retiring->after, edits, wording->lang, wording->arena));
-    json_decref(edits);
 }
 
 /* A wall's page and its form for proposals are objects of their own, which other things may use. */

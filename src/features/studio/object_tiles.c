@@ -31,10 +31,8 @@ static bool opens(const struct studio *studio, const json_t *tile, const struct 
     if (!str_equal(json_word(tile, "ref"), thing->id)) {
         return false;
     }
-    json_t *offer = offer_for(studio->features, studio->copy, thing->kind, thing->id);
-    bool does = offer != NULL && offer_is_of(offer, tile);
-    json_decref(offer);
-    return does;
+    json_auto_t *offer = offer_for(studio->features, studio->copy, thing->kind, thing->id);
+    return offer != NULL && offer_is_of(offer, tile);
 }
 
 /* A ready-made service, such as the haircut, has the tile of the event that visitors book. */
@@ -102,10 +100,8 @@ static const char *find_ended(const struct studio *studio, const json_t *menu, s
 static size_t count_normal(const json_t *menu)
 {
     size_t large = 0;
-    json_t *ids = tile_order_list(menu, &large);
-    size_t normal = json_array_size(ids) - large;
-    json_decref(ids);
-    return normal;
+    json_auto_t *ids = tile_order_list(menu, &large);
+    return json_array_size(ids) - large;
 }
 
 bool tiles_are_full(const struct studio *studio, const json_t *menu)
@@ -143,7 +139,7 @@ bool objects_find_home(const struct studio *studio, enum visitor visitor, enum l
 {
     const json_t *menu = copy_menu(studio->copy, audiences[visitor]);
     size_t large = 0;
-    json_t *ids = tile_order_list(menu, &large);
+    json_auto_t *ids = tile_order_list(menu, &large);
     struct object_tile *tiles = arena_array(arena, json_array_size(ids), sizeof *tiles);
     for (size_t i = 0; i < json_array_size(ids); i++) {
         const char *id = arena_strdup(arena, json_string_value(json_array_get(ids, i)));
@@ -153,29 +149,25 @@ bool objects_find_home(const struct studio *studio, enum visitor visitor, enum l
             id, arena_strdup(arena, json_text(json_object_get(tile, "name"), lang))};
     }
     *out = (struct object_home){tiles, json_array_size(ids), tiles_are_full(studio, menu)};
-    json_decref(ids);
     return menu != NULL;
 }
 
 void tiles_replace(json_t *after, const struct thing *tile, const char *old_id)
 {
     struct thing old = {tile->kind, tile->id, old_id, ""};
-    json_t *size = copy_get(after, &(struct thing){tile->kind, tile->id, old_id, "size"});
-    json_t *order = json_pack("[s, s]", tile->item, old_id);
+    json_auto_t *size = copy_get(after, &(struct thing){tile->kind, tile->id, old_id, "size"});
+    json_auto_t *order = json_pack("[s, s]", tile->item, old_id);
     (void)copy_set(after, &(struct thing){tile->kind, tile->id, tile->item, "size"}, size);
     (void)copy_set(after, &(struct thing){tile->kind, tile->id, "", KEY_ORDER}, order);
     (void)copy_set(after, &old, NULL);
-    json_decref(order);
-    json_decref(size);
 }
 
 static const char *refuse_place(const struct studio *studio, const struct wording *wording,
                                 const json_t *menu, struct object_place place)
 {
     size_t large = 0;
-    json_t *ids = tile_order_list(menu, &large);
+    json_auto_t *ids = tile_order_list(menu, &large);
     bool is_gone = place.tile != NULL && json_place(ids, place.tile) < 0;
-    json_decref(ids);
     if (!is_gone && (!tiles_are_full(studio, menu) || (place.tile != NULL && place.replaces))) {
         return NULL;
     }
@@ -190,7 +182,7 @@ const char *objects_add_tile(const struct studio *studio, const struct wording *
 {
     struct arena *arena = wording->arena;
     const json_t *menu = copy_menu(after, audiences[visitor]);
-    json_t *offer =
+    json_auto_t *offer =
         menu != NULL ? offer_for(wording->features, after, thing->kind, thing->id) : NULL;
     if (offer == NULL) {
         return text_get(wording->lang, MSG_OBJECTS_NO_TILE);
@@ -203,10 +195,9 @@ const char *objects_add_tile(const struct studio *studio, const struct wording *
     const char *refusal = is_there ? NULL : refuse_place(studio, wording, menu, place);
     if (!is_there && refusal == NULL) {
         struct thing tile = {"menu", arena_strdup(arena, json_word(menu, "id")), "", ""};
-        json_t *value = json_deep_copy(offer);
+        json_auto_t *value = json_deep_copy(offer);
         (void)tiles_fit(wording->features, value, arena);
         tile.item = tiles_add(after, &tile, value, arena);
-        json_decref(value);
         if (place.tile != NULL && place.replaces) {
             tiles_replace(after, &tile, place.tile);
         } else if (place.tile != NULL) {
@@ -214,7 +205,6 @@ const char *objects_add_tile(const struct studio *studio, const struct wording *
         }
         tiles_make_room(studio, after, &tile);
     }
-    json_decref(offer);
     return refusal;
 }
 
@@ -238,8 +228,9 @@ bool objects_add_events_tiles(const struct studio *studio, json_t *after, const 
                               struct arena *arena)
 {
     const json_t *whom = json_object_get(copy_holder(after, event), "audiences");
-    json_t *wanted = json_pack("{s:s}", "target", offer_list_target(studio->features, event->kind));
-    json_t *offer = offer_find(studio->features, after, wanted);
+    json_auto_t *wanted =
+        json_pack("{s:s}", "target", offer_list_target(studio->features, event->kind));
+    json_auto_t *offer = offer_find(studio->features, after, wanted);
     bool is_reached = false, is_crowded_out = false;
     for (enum visitor visitor = 0; offer != NULL && visitor < VISITOR_COUNT; visitor++) {
         const json_t *menu = copy_menu(after, audiences[visitor]);
@@ -252,23 +243,20 @@ bool objects_add_events_tiles(const struct studio *studio, json_t *after, const 
             is_crowded_out = true;
         } else {
             struct thing tile = {"menu", arena_strdup(arena, json_word(menu, "id")), "", ""};
-            json_t *value = json_deep_copy(offer);
+            json_auto_t *value = json_deep_copy(offer);
             (void)tiles_fit(studio->features, value, arena);
             tile.item = tiles_add(after, &tile, value, arena);
-            json_decref(value);
             tiles_make_room(studio, after, &tile);
             is_reached = true;
         }
     }
-    json_decref(offer);
-    json_decref(wanted);
     return is_reached || !is_crowded_out;
 }
 
 static void update_menus(json_t *after, const char *kind, const json_t *was, const json_t *now)
 {
     static const char *const keys[] = {"name", "line", "icon"};
-    json_t *menus = copy_list(after, kind);
+    json_auto_t *menus = copy_list(after, kind);
     for (size_t m = 0; m < json_array_size(menus); m++) {
         const json_t *menu = json_array_get(menus, m), *tiles = json_object_get(menu, KEY_ORDER);
         for (size_t i = 0; i < json_array_size(tiles); i++) {
@@ -281,7 +269,6 @@ static void update_menus(json_t *after, const char *kind, const json_t *was, con
             }
         }
     }
-    json_decref(menus);
 }
 
 static void update_tiles_of(const struct studio *studio, json_t *after, const struct thing *thing,
@@ -318,10 +305,9 @@ enum tile_room objects_find_tile_room(const struct studio *studio, const json_t 
                                       const struct thing *thing, enum visitor visitor)
 {
     const json_t *menu = copy_menu(after, audiences[visitor]);
-    json_t *offer =
+    json_auto_t *offer =
         menu != NULL ? offer_for(studio->features, after, thing->kind, thing->id) : NULL;
     bool is_wanted = offer != NULL && !tiles_has_offer(menu, offer);
-    json_decref(offer);
     if (!is_wanted) {
         return TILE_UNWANTED;
     }

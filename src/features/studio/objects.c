@@ -180,11 +180,10 @@ bool objects_find(const struct studio *studio, enum content_kind kind, const cha
 size_t objects_list(const struct studio *studio, enum content_kind kind, enum lang lang,
                     struct arena *arena, const struct object_entry **out)
 {
-    json_t *all = copy_list(studio->copy, content_kind_word(kind));
+    json_auto_t *all = copy_list(studio->copy, content_kind_word(kind));
     if (kind == CONTENT_REQUEST) {
-        json_t *for_staff = copy_list(studio->copy, content_kind_word(CONTENT_JOT));
+        json_auto_t *for_staff = copy_list(studio->copy, content_kind_word(CONTENT_JOT));
         json_array_extend(all, for_staff);
-        json_decref(for_staff);
     }
     struct object_entry *entries = arena_array(arena, json_array_size(all), sizeof *entries);
     struct object_menus menus = objects_find_menus(studio);
@@ -193,7 +192,6 @@ size_t objects_list(const struct studio *studio, enum content_kind kind, enum la
         n += describe(studio, &menus, kind, json_word(json_array_get(all, i), "id"), lang, arena,
                       &entries[n]);
     }
-    json_decref(all);
     *out = entries;
     return n;
 }
@@ -231,9 +229,8 @@ const char *objects_refuse_size(const struct studio *studio, const json_t *after
     if (bytes <= edits_limit(edits) || bytes <= edits_measure(studio->features, studio->edits)) {
         return NULL;
     }
-    json_t *step = edits_between(studio->features, studio->copy, after);
+    json_auto_t *step = edits_between(studio->features, studio->copy, after);
     size_t own = edits_measure(studio->features, step);
-    json_decref(step);
     if (own <= edits_limit(edits)) {
         return text_get(lang, MSG_OBJECTS_DRAFT_FULL);
     }

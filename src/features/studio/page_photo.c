@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/edit.h"
 
@@ -25,9 +26,9 @@ static json_t *find_shown(const json_t *copy)
 static void add_photo(json_t *copy, const char *kind, const json_t *page, const char *station)
 {
     char id[CONTENT_NAME_MAX + 1];
-    json_t *photo = json_deep_copy(json_object_get(page, "photo"));
-    json_t *changed = json_copy((json_t *)page);
-    char *text = json_dumps(photo, JSON_COMPACT | JSON_SORT_KEYS);
+    json_auto_t *photo = json_deep_copy(json_object_get(page, "photo"));
+    json_auto_t *changed = json_copy((json_t *)page);
+    SCOPED_FREE char *text = json_dumps(photo, JSON_COMPACT | JSON_SORT_KEYS);
     edit_make_id(ID_PREFIX, station, text, id);
     json_object_set_new(photo, "id", json_string(id));
     json_object_set_new(photo, "station", json_string(station));
@@ -36,26 +37,22 @@ static void add_photo(json_t *copy, const char *kind, const json_t *page, const 
         (void)copy_set(copy, &(struct thing){"photo", id, "", ""}, photo);
     }
     (void)copy_set(copy, &(struct thing){kind, json_word(page, "id"), "", ""}, changed);
-    free(text);
-    json_decref(changed);
-    json_decref(photo);
 }
 
 static void add_photos(json_t *after, const char *kind, const char *station)
 {
-    json_t *pages = copy_list(after, kind);
+    json_auto_t *pages = copy_list(after, kind);
     for (size_t i = 0; i < json_array_size(pages); i++) {
         const json_t *page = json_array_get(pages, i);
         if (json_is_object(json_object_get(page, "photo"))) {
             add_photo(after, kind, page, station);
         }
     }
-    json_decref(pages);
 }
 
 void page_photos_settle(const json_t *before, json_t *after, const char *station)
 {
-    json_t *photos = copy_list(before, "photo");
+    json_auto_t *photos = copy_list(before, "photo");
     add_photos(after, "page", station);
     add_photos(after, "map", station);
     add_photos(after, "notice", station);
@@ -70,5 +67,4 @@ void page_photos_settle(const json_t *before, json_t *after, const char *station
     }
     json_decref(still_shown);
     json_decref(shown);
-    json_decref(photos);
 }

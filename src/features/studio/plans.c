@@ -2,6 +2,7 @@
  * draft, and names each change that would fail because of the draft. */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/edit_merge.h"
 #include "core/i18n/msg/studio.h"
@@ -61,7 +62,7 @@ static struct publication_rows list_plans(const struct studio *studio, const jso
 static json_t *play(const struct studio *studio, struct publication_rows rows, const json_t *today,
                     instant until, json_t *failures)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     json_t *copy = json_incref((json_t *)today);
     for (struct publication_row *row = turn_find_next(rows);
          row != NULL && turn_find_time(row) < until; row = turn_find_next(rows)) {
@@ -84,7 +85,6 @@ static json_t *play(const struct studio *studio, struct publication_rows rows, c
         }
     }
     publication_rows_fini(&rows);
-    arena_fini(&arena);
     return copy;
 }
 

@@ -21,7 +21,7 @@ static void take_draft(struct doing *doing, const struct studio_deed *deed)
 
 static bool may_publish(const struct studio *studio, const struct unpublished *draft)
 {
-    json_t *edits = json_loads(draft->edits, 0, NULL);
+    json_auto_t *edits = json_loads(draft->edits, 0, NULL);
     bool may = edits_are_daily(studio->features, edits);
     for (size_t i = 0; may && i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
@@ -29,7 +29,6 @@ static bool may_publish(const struct studio *studio, const struct unpublished *d
         may = (studio->member.role == MEMBER_HEAD || !edit_is_for_heads(studio->features, &edit)) &&
               (whose == NULL || whose[0] != '\0' || studio->may_edit_shared);
     }
-    json_decref(edits);
     return may;
 }
 
@@ -52,7 +51,7 @@ static void put_own_drafts(struct maker *maker)
         if (maker->page.n == first) {
             maker_put_heading(maker, T(maker, MSG_STUDIO_OTHER_DRAFTS));
         }
-        json_t *edits = json_loads(one->edits, 0, NULL);
+        json_auto_t *edits = json_loads(one->edits, 0, NULL);
         const char *what =
             edits_are_daily(studio->features, edits) ? records_summarise(maker, edits) : NULL;
         maker_put(maker, (struct outline_part){
@@ -65,7 +64,6 @@ static void put_own_drafts(struct maker *maker)
                                         .id = FORMAT(maker, "open.%s", one->key),
                                         .label = T(maker, MSG_EDITOR_TO_REVIEW),
                                         .deed = DEED(maker, .run = open_draft, .word = one->key)});
-        json_decref(edits);
     }
 }
 

@@ -12,13 +12,11 @@
 static void add_edits_at(const struct studio *studio, struct store *store, const char *station,
                          json_t *edits)
 {
-    json_t *before = publication_read_content(store, station);
+    json_auto_t *before = publication_read_content(store, station);
     struct edit_outcome outcome = impact_try_at(studio, station, before);
-    json_t *done = edits_between(studio->features, before, outcome.copy);
+    json_auto_t *done = edits_between(studio->features, before, outcome.copy);
     json_array_extend(edits, done);
-    json_decref(done);
     outcome_fini(&outcome);
-    json_decref(before);
 }
 
 /* Returns the draft's edits at every station to which it goes. The caller owns them. */
@@ -40,7 +38,7 @@ static const struct catalogue *load_everywhere(struct studio *studio, struct sto
 {
     struct catalogue *catalogue = arena_alloc(&studio->read, sizeof *catalogue);
     json_t *base = publication_read_all_content(store, studio->base), *copy = json_copy(base);
-    json_t *edits = list_edits_everywhere(studio, store);
+    json_auto_t *edits = list_edits_everywhere(studio, store);
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         (void)edit_apply(copy, &edit);
@@ -54,7 +52,6 @@ static const struct catalogue *load_everywhere(struct studio *studio, struct sto
         json_decref(after);
         json_decref(before);
     }
-    json_decref(edits);
     json_decref(copy);
     json_decref(base);
     return is_loaded ? catalogue : NULL;

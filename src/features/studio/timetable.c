@@ -253,11 +253,10 @@ bool studio_make_close(struct maker *maker)
     if (room == NULL) {
         put_rooms(maker);
     } else {
-        json_t *closed = copy_get(studio->copy, &thing);
+        json_auto_t *closed = copy_get(studio->copy, &thing);
         maker_put_days(maker, &(struct days){.least = studio_today(studio),
                                              .chosen = closed,
                                              .deed = {.run = toggle_closed}});
-        json_decref(closed);
     }
     maker_put_publish(maker);
     return true;

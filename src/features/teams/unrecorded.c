@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"
@@ -13,7 +14,7 @@ size_t unrecorded_list(struct store *store, const char *station, const char *pro
 {
     const struct catalogue *catalogue = store_catalogue_locked(store);
     const struct occasion *occasion = catalogue_occasion_of(catalogue, programme);
-    struct buf found = {0};
+    SCOPED_BUF found = {0};
     if (occasion == NULL && catalogue->retired != NULL) {
         occasion = catalogue_occasion_of(catalogue->retired, programme);
     }
@@ -38,7 +39,6 @@ size_t unrecorded_list(struct store *store, const char *station, const char *pro
     if (n > 0) {
         memcpy(*out, found.data, found.len);
     }
-    buf_fini(&found);
     return n;
 }
 

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/version.h"
 #include "core/store/body.h"
@@ -159,11 +160,10 @@ static bool is_download_sound(const struct update_fetcher *fetcher)
     const char *expected = fetcher->progress.update.id;
     char id[UPDATE_ID_SIZE] = "", *bytes = NULL;
     size_t len = 0;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     if (file_read(&arena, path_of(fetcher, expected).text, UPDATE_FILE_MAX, &bytes, &len) == OK) {
         update_file_compute_id(fetcher->env, bytes, len, id);
     }
-    arena_fini(&arena);
     return str_equal(id, expected);
 }
 
@@ -313,11 +313,10 @@ void update_fetcher_take_part(struct update_fetcher *fetcher, const struct json_
     struct progress *progress = &fetcher->progress;
     const char *hex = row_text(answer, "bytes");
     size_t len = strlen(hex) / 2;
-    unsigned char *bytes = xalloc(len + 1);
+    SCOPED_FREE unsigned char *bytes = xalloc(len + 1);
     if (len == 0 || !hex_decode(hex, bytes, len) || !write_part(fetcher, bytes, len)) {
         progress->paused_until_ms = now_ms(fetcher) + PAUSE_MS;
     }
-    free(bytes);
     bool is_quick = now_ms(fetcher) - fetcher->asked_ms < QUICK_MS;
     int64_t next = is_quick ? 2 * progress->part_bytes : progress->part_bytes / 2;
     if (next >= PART_MIN && next <= UPDATE_CHUNK_BYTES) {

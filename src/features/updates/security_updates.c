@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/file.h"
 #include "base/later.h"
+#include "base/scope.h"
 
 enum { SOURCES_MAX = 4096 };
 
@@ -45,13 +46,12 @@ static instant find_newest_list(const char *root, struct arena *arena)
 
 bool security_updates_are_overdue(const char *root, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     bool is_image = access(arena_printf(&arena, "%s/usr/local/lib/yizhan-image", root), F_OK) == 0;
     instant since = is_image ? find_mirror_named_at(root, &arena) : 0;
     if (since != 0) {
         instant listed_at = find_newest_list(root, &arena);
         since = listed_at != 0 ? listed_at : since;
     }
-    arena_fini(&arena);
     return since != 0 && now - since > SECURITY_UPDATES_OVERDUE_DAYS * (instant)DAY_S;
 }

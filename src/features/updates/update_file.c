@@ -26,11 +26,11 @@ enum status update_file_describe(const struct env *env, const char *bytes, size_
         return ERR_PARSE;
     }
     *out = (struct update){.size = (int64_t)len};
-    json_t *about = json_loadb(bytes + TAR_BLOCK, strnlen(bytes + TAR_BLOCK, TAR_BLOCK), 0, NULL);
+    json_auto_t *about =
+        json_loadb(bytes + TAR_BLOCK, strnlen(bytes + TAR_BLOCK, TAR_BLOCK), 0, NULL);
     bool is_described = vitals_copy_word(out->platform, row_text(about, "platform")) &&
                         vitals_copy_word(out->version, row_text(about, "version")) &&
                         hex_decode(row_text(about, "hash"), expected, sizeof expected);
-    json_decref(about);
     if (!is_described) {
         return ERR_PARSE;
     }

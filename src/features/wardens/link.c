@@ -25,7 +25,7 @@ enum {
 
 static struct warden_link read_link(struct query *row, struct arena *arena)
 {
-    json_t *notes = json_loads(query_text(row, AT_NOTES), 0, NULL);
+    json_auto_t *notes = json_loads(query_text(row, AT_NOTES), 0, NULL);
     struct warden_link link = {
         .account = {.role = MEMBER_WARDEN, .is_active = query_int(row, AT_IS_ACTIVE) != 0},
         .has_left = query_int(row, AT_HAS_LEFT) > 0,
@@ -36,7 +36,6 @@ static struct warden_link read_link(struct query *row, struct arena *arena)
         .card_building = (int32_t)row_int(notes, "building"),
         .estate = arena_strdup(arena, query_text(row, AT_ESTATE)),
         .building = (int32_t)query_int(row, AT_BUILDING)};
-    json_decref(notes);
     (void)str_copy(link.account.id, sizeof link.account.id, query_text(row, AT_ID));
     (void)str_copy(link.account.station, sizeof link.account.station, query_text(row, AT_STATION));
     (void)str_copy(link.account.name, sizeof link.account.name, query_text(row, AT_NAME));

@@ -22,9 +22,8 @@ struct warden_elder warden_open_elder(const struct warden_reader *reader,
                                       const struct care_file *file, struct access_shown *shown)
 {
     const struct person *person = &file->person;
-    json_t *sealed = envelope_open(reader->store, reader->keys, person->op, NULL);
+    json_auto_t *sealed = envelope_open(reader->store, reader->keys, person->op, NULL);
     struct person_details details = person_details_take(sealed, reader->arena);
-    json_decref(sealed);
     access_add_shown(shown, person->id);
     return (struct warden_elder){
         .file = file,
@@ -117,10 +116,10 @@ void warden_list_reports(const struct warden_reader *reader, const char *warden,
                  "sii", warden, reader->now - CLOSED_SHOWN_S, (int64_t)WARDEN_MATTERS_MAX);
     out->n = 0;
     while (query_next(row)) {
-        json_t *sealed = envelope_open(reader->store, reader->keys, query_int(row, AT_OP), NULL);
+        json_auto_t *sealed =
+            envelope_open(reader->store, reader->keys, query_int(row, AT_OP), NULL);
         const char *finding =
             text_word(reader->lang, "warden_finding", row_text(sealed, "finding"));
-        json_decref(sealed);
         add_matter(row,
                    finding != NULL ? finding : text_get(reader->lang, MSG_WARDEN_FINDING_OTHER),
                    arena_strdup(reader->arena, query_text(row, AT_MORE)), out);
@@ -165,11 +164,10 @@ void warden_list_public(const struct warden_reader *reader, const struct warden_
     while (out->n < WARDEN_MATTERS_MAX && query_next(row)) {
         const struct request_kind *kind =
             catalogue_find_request(catalogue, query_text(row, AT_KIND));
-        json_t *body = json_loads(query_text(row, AT_MORE), 0, NULL);
+        json_auto_t *body = json_loads(query_text(row, AT_MORE), 0, NULL);
         const char *title = kind == NULL || request_is_discreet(catalogue, kind)
                                 ? NULL
                                 : find_public_title(reader, charge, kind, body);
-        json_decref(body);
         if (title != NULL) {
             add_matter(row, title, "", out);
         }

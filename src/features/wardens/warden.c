@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/staff/member.h"
@@ -107,7 +108,7 @@ enum status warden_assign(struct store *store, const struct member *by, const ch
 {
     struct member account;
     struct buf body = {0};
-    json_t *json = json_loads(wanted, 0, NULL);
+    json_auto_t *json = json_loads(wanted, 0, NULL);
     if (!find_warden(store, warden, &account)) {
         *refusal = ADMIN_ENDED;
     } else if (!admin_may_now(store, by, account.station)) {
@@ -117,7 +118,6 @@ enum status warden_assign(struct store *store, const struct member *by, const ch
     } else {
         *refusal = ADMIN_ALLOWED;
     }
-    json_decref(json);
     if (*refusal != ADMIN_ALLOWED) {
         return db_status(store->db);
     }
@@ -267,7 +267,7 @@ static void refuse_report(struct application *a)
 static void pass_to_officer(struct application *a, const char *station, const char *grid,
                             const char *steward)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     size_t n = member_list(a->store, station, NULL, 0);
     struct member *staff = arena_array(&arena, n + 1, sizeof *staff);
     const char *owner = "";
@@ -280,7 +280,6 @@ static void pass_to_officer(struct application *a, const char *station, const ch
         }
     }
     db_run(a->store->db, "UPDATE request SET owner = ?2 WHERE op = ?1", "is", a->n, owner);
-    arena_fini(&arena);
 }
 
 static void make_number(const struct application *a, char out[TICKET_SIZE])

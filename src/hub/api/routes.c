@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "features/emergency/life.h"
 #include "features/stats/key_figures/cache.h"
@@ -44,10 +45,9 @@ static void *open_state(const struct route_host *host)
 
 static void close_state(void *ctx)
 {
-    struct api_state *state = ctx;
+    SCOPED_FREE struct api_state *state = ctx;
     key_cache_destroy(state->figures);
     pthread_mutex_destroy(&state->lock);
-    free(state);
 }
 
 /* A rate gains one token a second, so it gets a clock that runs faster. */

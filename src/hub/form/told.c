@@ -40,10 +40,9 @@ const char *told_read_warning(struct store *store, const struct ticket_reading *
     struct query *query = db_query(
         store_db(store), "SELECT o.body FROM request r JOIN op o ON o.n = r.op WHERE r.ticket = ?1",
         "s", reading->view.ticket);
-    json_t *body = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    json_auto_t *body = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
     query_end(query);
     struct text warning = find_warning(reading, json_object_get(body, "fields"));
-    json_decref(body);
     return text_in(warning, reading->lang);
 }
 

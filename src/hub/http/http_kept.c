@@ -9,6 +9,7 @@
 #include <microhttpd.h>
 
 #include "base/arena.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/keys.h"
 #include "hub/http/http_pack.h"
@@ -36,7 +37,7 @@ void http_kept_explain(struct http_kept *kept, struct http_request *request,
                        http_explainer *explain)
 {
     const struct http_answer plain = kept->answer;
-    struct arena arena = {0};
+    SCOPED_SECRET_ARENA arena = {0};
     struct http_answer page;
     if (explain != NULL && plain.status >= MHD_HTTP_BAD_REQUEST && plain.type != NULL &&
         str_starts(plain.type, "text/plain") && explain(request, plain.status, &arena, &page)) {
@@ -45,8 +46,6 @@ void http_kept_explain(struct http_kept *kept, struct http_request *request,
         http_kept_fini(kept);
         http_kept_copy(kept, &page);
     }
-    arena_wipe(&arena);
-    arena_fini(&arena);
 }
 
 static void add_header(struct MHD_Response *response, const char *name, const char *value)

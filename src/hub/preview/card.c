@@ -183,7 +183,7 @@ static json_t *gather_misfits(const struct html *html, const struct drawn *drawn
 
 static void put_misfits(struct html *html, const struct drawn *drawn)
 {
-    json_t *all = gather_misfits(html, drawn);
+    json_auto_t *all = gather_misfits(html, drawn);
     size_t n = json_object_size(all), shown = 0;
     if (n == 0) {
         html_write(html, "<p class=\"preview-fits\">%s</p>", html_say(html, MSG_PREVIEW_CARD_FITS));
@@ -196,7 +196,6 @@ static void put_misfits(struct html *html, const struct drawn *drawn)
         }
         html_write(html, "</ul></div>");
     }
-    json_decref(all);
 }
 
 /* ---- the card ---- */
@@ -238,7 +237,8 @@ static void put_body(struct html *html, const struct preview_order *order, bool 
                                        ? previews_report(order->previews, order->member,
                                                          order->input, key, html->arena, &bytes)
                                        : PREVIEW_BUSY;
-    json_t *report = outcome == PREVIEW_DONE ? json_loadb(bytes.data, bytes.len, 0, NULL) : NULL;
+    json_auto_t *report =
+        outcome == PREVIEW_DONE ? json_loadb(bytes.data, bytes.len, 0, NULL) : NULL;
     struct drawn drawn = {json_object_get(report, "variants"), key, order->screen};
     if (json_array_size(drawn.looks) == LOOKS) {
         put_drawn(html, &drawn, json_integer_value(json_object_get(report, "at")));
@@ -248,7 +248,6 @@ static void put_body(struct html *html, const struct preview_order *order, bool 
         }
         put_no_picture(html, preview_outcome_message(outcome));
     }
-    json_decref(report);
 }
 
 static void order_body(struct html *html, const struct preview_card *card)

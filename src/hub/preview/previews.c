@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "base/str.h"
 
 struct kept {
@@ -130,7 +131,7 @@ static enum preview_outcome fetch(struct previews *previews, const char *name,
                                   const char *const *words, const char *input, struct arena *arena,
                                   struct preview_bytes *out)
 {
-    struct buf output = {0};
+    SCOPED_BUF output = {0};
     if (recall(previews, name, arena, out)) {
         return PREVIEW_DONE;
     }
@@ -142,7 +143,6 @@ static enum preview_outcome fetch(struct previews *previews, const char *name,
         *out = copy_bytes(arena, output.data, output.len);
         keep(previews, name, *out);
     }
-    buf_fini(&output);
     return outcome;
 }
 

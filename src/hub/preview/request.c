@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/copy.h"
@@ -68,7 +69,7 @@ static void put_row(struct buf *out, const struct content_row *row)
 
 static void put_picture(struct buf *out, const char *hash, struct store *store, struct arena *arena)
 {
-    struct buf bytes = {0};
+    SCOPED_BUF bytes = {0};
     int64_t size = 0;
     if (hash[0] != '\0' && picture_get(store, hash, 0, PICTURE_BYTES_MAX, &bytes, &size)) {
         char *hex = arena_alloc(arena, 2 * bytes.len + 1);
@@ -77,7 +78,6 @@ static void put_picture(struct buf *out, const char *hash, struct store *store, 
                          content_kind_word(CONTENT_PICTURE), hash,
                          arena_printf(arena, "{\"bytes\":\"%s\",\"id\":\"%s\"}", hex, hash)});
     }
-    buf_fini(&bytes);
 }
 
 static const char *find_hash(const struct preview_request *request, const json_t *object)
@@ -89,7 +89,7 @@ static const char *find_hash(const struct preview_request *request, const json_t
  * has a photo and is valid on the previewed day. Returns "" if there is none. */
 static const char *find_shown_hash(const struct preview_request *request, const char *kind)
 {
-    json_t *all = copy_list(request->copy, kind);
+    json_auto_t *all = copy_list(request->copy, kind);
     day_number day = day_of_instant(request->at);
     const char *hash = "";
     for (size_t i = json_array_size(all); hash[0] == '\0' && i-- > 0;) {
@@ -100,7 +100,6 @@ static const char *find_shown_hash(const struct preview_request *request, const 
             hash = find_hash(request, object);
         }
     }
-    json_decref(all);
     return hash;
 }
 
@@ -143,16 +142,12 @@ static bool is_redrafted(const struct preview_request *request, const char *key,
     const char *name = key + strcspn(key, "/") + 1;
     struct query *query = db_query(
         store_db(store), "SELECT body FROM feed WHERE tbl = 'content' AND key = ?1", "s", name);
-    json_t *before = json_pack(
+    json_auto_t *before = json_pack(
         "{s:o*}", name, query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL);
     query_end(query);
-    json_t *after = json_pack("{s:O*}", name, json_object_get(request->copy, name));
-    json_t *edits = edits_between(store_mechanisms(store), before, after);
-    bool is = forecast_is_concerned(edits);
-    json_decref(edits);
-    json_decref(after);
-    json_decref(before);
-    return is;
+    json_auto_t *after = json_pack("{s:O*}", name, json_object_get(request->copy, name));
+    json_auto_t *edits = edits_between(store_mechanisms(store), before, after);
+    return forecast_is_concerned(edits);
 }
 
 /* If `row` is a future session of the previewed event, and that event is booked in time slots, adds
@@ -165,10 +160,9 @@ static void add_turns(json_t *row, const struct preview_request *request, struct
     if (json_object_get(event, "turn_minutes") != NULL &&
         str_equal(json_word(session, "programme"), request->id) &&
         json_integer_value(json_object_get(session, "starts_at")) > request->at) {
-        struct buf answer = {0};
+        SCOPED_BUF answer = {0};
         taken_turns_put(store, json_word(row, "k"), &answer);
         json_object_set_new(row, "asked", json_loads(answer.data, 0, NULL));
-        buf_fini(&answer);
     }
 }
 
@@ -202,9 +196,8 @@ static void put_feed(struct buf *out, const struct preview_request *request, str
             json_array_append(rows, row);
         }
     }
-    char *text = json_dumps(rows, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(rows, JSON_COMPACT);
     buf_puts(out, text);
-    free(text);
     json_decref(rows);
     json_decref(read);
 }
@@ -218,7 +211,7 @@ const char *preview_request_write(const struct preview_request *request,
                                   struct preview_screen screen, struct store *store,
                                   struct arena *arena)
 {
-    struct buf out = {0};
+    SCOPED_BUF out = {0};
     size_t n = 0;
     const struct content_row *rows = copy_to_rows(request->copy, arena, &n);
     buf_puts(&out, "{\"station\":");
@@ -242,7 +235,5 @@ const char *preview_request_write(const struct preview_request *request,
                spell(screen.lacks_printer));
     put_feed(&out, request, store, arena);
     buf_putc(&out, '}');
-    const char *input = arena_strdup(arena, out.data);
-    buf_fini(&out);
-    return input;
+    return arena_strdup(arena, out.data);
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/scope.h"
 #include "features/sensors/source.h"
 
 struct sensor_gate {
@@ -52,7 +53,7 @@ bool sensor_gate_admits(struct sensor_gate *gate, const char *secret, instant no
 
 void sensor_gate_learn(struct sensor_gate *gate, struct store *reader)
 {
-    struct arena arena = {0};
+    SCOPED_SECRET_ARENA arena = {0};
     struct buf hashes = {0};
     struct sensor_source *sources = NULL;
     int64_t failures = store_failures(reader);
@@ -63,8 +64,6 @@ void sensor_gate_learn(struct sensor_gate *gate, struct store *reader)
         }
     }
     buf_putc(&hashes, ' ');
-    arena_wipe(&arena);
-    arena_fini(&arena);
     if (store_failures(reader) != failures) {
         buf_fini(&hashes);
         return;

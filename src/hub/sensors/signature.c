@@ -6,6 +6,7 @@
 #include <gnutls/gnutls.h>
 
 #include "base/base64.h"
+#include "base/scope.h"
 #include "base/str.h"
 
 enum { MD5_SIZE = 16, SHA256_SIZE = 32, TOLERANCE_S = 300 };
@@ -13,13 +14,12 @@ enum { MD5_SIZE = 16, SHA256_SIZE = 32, TOLERANCE_S = 300 };
 /* The time does not depend on where the two differ. In an address a + may arrive as a space. */
 static bool is_digest(const unsigned char *digest, size_t size, const char *text, size_t len)
 {
-    struct buf expected = {0};
+    SCOPED_SECRET_BUF expected = {0};
     base64_put(digest, size, &expected);
     unsigned difference = expected.len != len;
     for (size_t i = 0; i < len && i < expected.len; i++) {
         difference |= (unsigned)(expected.data[i] ^ (text[i] == ' ' ? '+' : text[i]));
     }
-    buf_wipe(&expected);
     return difference == 0;
 }
 
@@ -27,12 +27,10 @@ bool signature_check_onenet(const char *token, const char *nonce, const char *ms
                             const char *signature)
 {
     unsigned char digest[MD5_SIZE];
-    struct buf text = {0};
+    SCOPED_SECRET_BUF text = {0};
     buf_printf(&text, "%s%s%s", token, nonce, msg);
-    bool is_good = gnutls_hash_fast(GNUTLS_DIG_MD5, text.data, text.len, digest) == 0 &&
-                   is_digest(digest, sizeof digest, signature, strlen(signature));
-    buf_wipe(&text);
-    return is_good;
+    return gnutls_hash_fast(GNUTLS_DIG_MD5, text.data, text.len, digest) == 0 &&
+           is_digest(digest, sizeof digest, signature, strlen(signature));
 }
 
 bool signature_check_webhook(const char *token, const struct webhook_headers *headers,

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/phone.h"
 #include "core/fleet/name.h"
@@ -46,7 +47,7 @@ bool alarm_page_can_take(struct store *store, const char *alarm, const char *mem
 enum status alarm_page_take(struct store *store, const char *alarm, const char *member, instant now)
 {
     struct apply_context context = {.arrived_at = now, .by_staff = true};
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     struct op_id op;
     struct verdict verdict;
     if (!alarm_page_can_take(store, alarm, member)) {
@@ -55,10 +56,7 @@ enum status alarm_page_take(struct store *store, const char *alarm, const char *
     buf_printf(&body, "{\"op\":\"%s\"", alarm);
     put_text(&body, "member", member);
     buf_putc(&body, '}');
-    enum status status =
-        store_submit(store, OP_ALARM_TAKE_BY_LINK, body.data, NULL, &context, &op, &verdict);
-    buf_fini(&body);
-    return status;
+    return store_submit(store, OP_ALARM_TAKE_BY_LINK, body.data, NULL, &context, &op, &verdict);
 }
 
 /* ---- parts ---- */
@@ -164,7 +162,7 @@ static void put_calls(struct link_page *page)
 static void put_login(struct link_page *page, enum msg label)
 {
     struct html *html = &page->html;
-    struct buf link = {0};
+    SCOPED_BUF link = {0};
     const char *path = request_link_put(html->store, page->alarm.station, "", &link)
                            ? strstr(link.data, COUNTER_ROOT "/matter/")
                            : NULL;
@@ -174,7 +172,6 @@ static void put_login(struct link_page *page, enum msg label)
         html_button(
             html, (struct web_button){TEXT(page, label), .classes = "full login", .href = address});
     }
-    buf_fini(&link);
 }
 
 /* ---- choosing a name ---- */

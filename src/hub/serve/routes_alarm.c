@@ -2,6 +2,7 @@
  * drill has the same kind of link. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/alarm_link.h"
 #include "features/alarm_chain/drill.h"
@@ -25,7 +26,7 @@ struct taking {
 /* The page says what came of it. The address is relative, because a proxy may have added a path. */
 static void answer_taking(const struct taking *taking, const char *why)
 {
-    struct buf link = {0};
+    SCOPED_BUF link = {0};
     buf_printf(&link, "?lang=%s&as=%s%s%s", taking->lang == LANG_EN ? "en" : "zh", taking->member,
                why[0] != '\0' ? "&why=" : "", why);
     struct routes *routes = taking->routes;
@@ -33,7 +34,6 @@ static void answer_taking(const struct taking *taking, const char *why)
         routes, taking->request,
         &(struct http_answer){
             .status = 303, .body = "", .location = link.data, .policy = ALARM_PAGE_POLICY});
-    buf_fini(&link);
 }
 
 static void apply_taking(void *ctx, struct store *store)

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/service.h"
 #include "base/str.h"
 #include "core/i18n/msg/ctl.h"
@@ -34,7 +35,7 @@ static void refuse(struct http_request *request, const char *type, const char *b
 
 void standby_ask_to_reload(struct http_request *request)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct html html = {.arena = &arena, .lang = LANG_ZH};
     const char *title = html_say(&html, MSG_STANDBY_TITLE);
     html_write(&html,
@@ -45,7 +46,6 @@ void standby_ask_to_reload(struct http_request *request)
                title, title, html_say(&html, MSG_STANDBY_ADVICE),
                text_get(LANG_EN, MSG_STANDBY_ADVICE));
     refuse(request, "text/html; charset=utf-8", html_end(&html));
-    arena_fini(&arena);
 }
 
 static void answer_try_again(void *ctx, struct http_request *request)

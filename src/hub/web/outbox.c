@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/messages.h"
 #include "core/store/records/query.h"
@@ -61,7 +62,7 @@ static void put_state(struct turn *turn, struct buf *out)
 
 enum counter_next outbox_answer_state(struct turn *turn)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     if (turn->found != SESSION_IN) {
         buf_puts(&text, "{}");
     } else {
@@ -75,7 +76,6 @@ enum counter_next outbox_answer_state(struct turn *turn)
                                             .type = "application/json",
                                             .body = arena_strdup(turn->arena, text.data),
                                             .body_len = text.len};
-    buf_fini(&text);
     return COUNTER_ANSWERS;
 }
 

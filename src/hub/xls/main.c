@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/child.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/spreadsheet/helper.h"
 #include "hub/xls/readers.h"
@@ -71,8 +72,8 @@ int main(int argc, char **argv)
     }
     limit_self();
     char chunk[BUFSIZ];
-    struct buf input = {0};
-    struct arena arena = {0};
+    SCOPED_BUF input = {0};
+    SCOPED_ARENA arena = {0};
     /* The hub joins the lines of a cell if its caller wants that. */
     struct gather gather = {.arena = &arena, .keeps_lines = true};
     struct workbook book = {.sheets =
@@ -89,7 +90,5 @@ int main(int argc, char **argv)
     }
     put_book(gather.result, &book);
     gather_fini(&gather);
-    buf_fini(&input);
-    arena_fini(&arena);
     return fflush(stdout) == 0 && !ferror(stdout) ? EXIT_SUCCESS : EXIT_FAILURE;
 }

@@ -228,7 +228,7 @@ static void take_errands(struct rider *rider, const json_t *answer)
 
 static void take_reports(struct rider *rider, const char *text)
 {
-    json_t *answer = json_loads(text, JSON_REJECT_DUPLICATES, NULL);
+    json_auto_t *answer = json_loads(text, JSON_REJECT_DUPLICATES, NULL);
     const json_t *reports = json_object_get(answer, "reports");
     rider->has_answer = json_is_object(answer) && json_object_get(answer, "error") == NULL;
     rider->is_confirmed = json_is_true(json_object_get(answer, "confirmed"));
@@ -244,7 +244,6 @@ static void take_reports(struct rider *rider, const char *text)
                                         &rider->reports[rider->reports_n]);
     }
     take_errands(rider, answer);
-    json_decref(answer);
 }
 
 void rider_ask_reports(struct app *app, struct effects *effects)

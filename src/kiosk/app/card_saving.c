@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/wipe.h"
 #include "features/riders/card.h"
@@ -53,7 +54,7 @@ int64_t card_count_earlier(const struct app *app, const char *phone)
 void card_link_earlier(const struct app *app, struct intent_person *person)
 {
     const struct memo *memo = &app->visit.memo;
-    struct buf links = {0};
+    SCOPED_BUF links = {0};
     size_t end = strlen(person->json) - 1;
     for (size_t i = 0; i < memo->errands_n; i++) {
         if (str_equal(memo->errands[i].phone, person->phone)) {
@@ -64,7 +65,6 @@ void card_link_earlier(const struct app *app, struct intent_person *person)
         (void)snprintf(person->json + end, sizeof person->json - end, ",\"" CARD_LINKS "\":{%s}}",
                        links.data + 1);
     }
-    buf_fini(&links);
 }
 
 void card_save_offer(struct app *app, struct effects *effects)

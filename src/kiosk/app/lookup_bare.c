@@ -3,6 +3,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/wipe.h"
 #include "core/domain/number.h"
@@ -88,6 +89,7 @@ static struct number_rights find_rights(const struct app *app, const json_t *ans
 static void keep_state_only(struct lookup_ticket *ticket)
 {
     struct lookup_ticket all = *ticket;
+    SCOPED_WIPE(all);
     *ticket = (struct lookup_ticket){.kind = all.kind,
                                      .view.created_at = all.view.created_at,
                                      .view.rating = all.view.rating,
@@ -101,7 +103,6 @@ static void keep_state_only(struct lookup_ticket *ticket)
     (void)str_copy(ticket->number, sizeof ticket->number, all.number);
     (void)str_copy(ticket->token, sizeof ticket->token, all.token);
     (void)str_copy(ticket->state, sizeof ticket->state, all.state);
-    wipe_memory(&all, sizeof all);
 }
 
 void lookup_restrict(struct app *app, const json_t *answer)

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/wipe.h"
 #include "kiosk/app/wifi_code.h"
@@ -219,7 +220,9 @@ static void ask(struct app *app, struct effects *effects)
 static void close_screen(struct network *network)
 {
     struct network_request sent = network->sent;
+    SCOPED_WIPE(sent);
     struct wifi_join draft = network->draft;
+    SCOPED_WIPE(draft);
     bool is_asking = network->is_asking, wants_join = network->wants_join;
     wipe_memory(network, sizeof *network);
     network->sent = sent;
@@ -228,8 +231,6 @@ static void close_screen(struct network *network)
         network->draft = draft;
         network->wants_join = true;
     }
-    wipe_memory(&sent, sizeof sent);
-    wipe_memory(&draft, sizeof draft);
 }
 
 void network_follow(struct app *app, const struct event *event, struct effects *effects)

@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/wipe.h"
 
@@ -30,7 +31,7 @@ void own_lookup_ask(struct app *app, enum own_ask ask, struct effects *effects)
 {
     struct lookup *lookup = &app->visit.lookup;
     struct own_lookup *own = &lookup->own;
-    struct buf question = {0};
+    SCOPED_BUF question = {0};
     if (own->ask_id != 0 || app->link.state != LINK_ONLINE || app->setup.store == NULL) {
         return;
     }
@@ -50,7 +51,6 @@ void own_lookup_ask(struct app *app, enum own_ask ask, struct effects *effects)
         effects_add(effects, &(struct effect){
                                  .kind = EFFECT_ASK, .arg = own->ask_id, .text = lookup->question});
     }
-    buf_fini(&question);
 }
 
 static void take_dates(struct own_lookup *own, const json_t *answer)
@@ -146,9 +146,8 @@ bool own_lookup_answered(struct app *app, const struct event *event)
     /* An answer for a visitor who has gone to another page is dropped. */
     if (app_location(app)->screen ==
         (own->asked == OWN_ASK_CODE ? SCREEN_OWN_PHONE : SCREEN_OWN_CODE)) {
-        json_t *answer = json_loads(event->text, JSON_REJECT_DUPLICATES, NULL);
+        json_auto_t *answer = json_loads(event->text, JSON_REJECT_DUPLICATES, NULL);
         take_answer(app, answer);
-        json_decref(answer);
     }
     return true;
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "base/wipe.h"
@@ -184,18 +185,18 @@ static enum join_result take_fields(struct fields *fields, struct wifi_join *out
 static enum join_result read_code(const char *text, bool is_percent_encoded, struct wifi_join *out)
 {
     struct fields fields = {.is_percent_encoded = is_percent_encoded};
+    SCOPED_WIPE(fields);
     *out = (struct wifi_join){0};
-    enum join_result result = wifi_code_is_meant(text) && utf8_is_valid(text, strlen(text)) &&
-                                      read_fields(text + strlen(PREFIX), &fields)
-                                  ? take_fields(&fields, out)
-                                  : JOIN_BAD_CODE;
-    wipe_memory(&fields, sizeof fields);
-    return result;
+    return wifi_code_is_meant(text) && utf8_is_valid(text, strlen(text)) &&
+                   read_fields(text + strlen(PREFIX), &fields)
+               ? take_fields(&fields, out)
+               : JOIN_BAD_CODE;
 }
 
 enum join_result wifi_code_parse(const char *text, struct wifi_join *out)
 {
     struct wifi_join decoded = {0};
+    SCOPED_WIPE(decoded);
     enum join_result result = read_code(text, false, out);
     if (strchr(text, '%') != NULL && read_code(text, true, &decoded) == JOIN_NONE) {
         if (result == JOIN_NONE) {
@@ -206,6 +207,5 @@ enum join_result wifi_code_parse(const char *text, struct wifi_join *out)
             result = JOIN_NONE;
         }
     }
-    wipe_memory(&decoded, sizeof decoded);
     return result;
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/thread.h"
 #include "base/utf8.h"
@@ -107,8 +108,8 @@ static void copy_words(char out[NOTE_WORDS_SIZE], const char *text)
 static void transcribe(struct recogniser *self, struct recogniser_job job,
                        const struct buf *samples)
 {
-    struct buf raw = {0};
-    struct arena arena = {0};
+    SCOPED_SECRET_BUF raw = {0};
+    SCOPED_SECRET_ARENA arena = {0};
     self->running = job.id;
     enum status status =
         wyoming_transcribe(&(struct wyoming_call){&self->address, job.limit_ms, is_wanted, self},
@@ -124,9 +125,6 @@ static void transcribe(struct recogniser *self, struct recogniser_job job,
             LOG_WARN("the speech recogniser gave no transcript: %s", explain(status));
         }
     }
-    buf_wipe(&raw);
-    arena_wipe(&arena);
-    arena_fini(&arena);
 }
 
 static void *run(void *ctx)

@@ -7,6 +7,7 @@
 
 #include <unistd.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/load/content.h"
@@ -21,7 +22,7 @@ enum { WHY_SIZE = 400, SAY_CHARACTERS_MAX = 2000 };
 static enum status load_readings(const char *content, struct speak_reader *reader,
                                  char why[WHY_SIZE])
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct content_report report = {0};
     struct catalogue catalogue;
     const struct content_row *rows = NULL;
@@ -44,7 +45,6 @@ static enum status load_readings(const char *content, struct speak_reader *reade
         speak_texts_make(&catalogue, "", LANG_ZH, &texts);
         speak_reader_take(reader, texts);
     }
-    arena_fini(&arena);
     return status;
 }
 
@@ -98,13 +98,12 @@ static enum status write_sound(const struct buf *sound, char why[WHY_SIZE])
         (void)snprintf(why, WHY_SIZE, "--say: the text has no words or numbers");
         return ERR_PARSE;
     }
-    struct buf file = {0};
+    SCOPED_BUF file = {0};
     wave_pack(&wave, &file);
     bool is_written = fwrite(file.data, file.len, 1, stdout) == 1 && fflush(stdout) == 0;
     if (!is_written) {
         (void)snprintf(why, WHY_SIZE, "cannot write the sound: %s", strerror(errno));
     }
-    buf_fini(&file);
     return is_written ? OK : ERR_IO;
 }
 

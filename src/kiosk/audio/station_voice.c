@@ -5,6 +5,7 @@
 
 #include <sys/resource.h>
 
+#include "base/scope.h"
 #include "base/thread.h"
 #include "core/i18n/msg/devices.h"
 #include "core/i18n/text.h"
@@ -94,14 +95,13 @@ static bool make_clip(struct station_voice *self)
     if (text == NULL) {
         return false;
     }
-    struct buf sound = {0};
+    SCOPED_BUF sound = {0};
     char why[WHY_SIZE] = "";
     enum voice_outcome outcome = run_ahead(self, text, &sound, why);
     bool works = outcome == VOICE_SPOKEN || (outcome != VOICE_UNWANTED && test_command(self));
     if (works) {
         clip_plan_put(&self->plan, outcome == VOICE_SPOKEN ? &sound : NULL);
     }
-    buf_fini(&sound);
     return works;
 }
 
@@ -183,7 +183,7 @@ void station_voice_destroy(struct station_voice *self)
 static const int16_t *say_now(struct station_voice *self, const struct voice_call *call,
                               struct arena *arena, size_t *n)
 {
-    struct buf sound = {0};
+    SCOPED_SECRET_BUF sound = {0};
     struct wave wave;
     char why[WHY_SIZE] = "";
     const int16_t *samples = NULL;
@@ -197,7 +197,6 @@ static const int16_t *say_now(struct station_voice *self, const struct voice_cal
         thread_wake(&self->thread);
         thread_unlock(&self->thread);
     }
-    buf_wipe(&sound);
     return samples;
 }
 

@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "base/arena.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "base/wipe.h"
@@ -205,6 +206,8 @@ static bool send_request(int fd, const struct network_request *request)
 {
     const struct wifi_join *join = &request->join;
     char line[REQUEST_SIZE], name[2 * WIFI_SSID_MAX + 1], password[2 * WIFI_PASSWORD_MAX + 1];
+    SCOPED_WIPE(line);
+    SCOPED_WIPE(password);
     hex_encode((const unsigned char *)join->name.ssid, strlen(join->name.ssid), name);
     hex_encode((const unsigned char *)join->password, strlen(join->password), password);
     int len;
@@ -214,15 +217,12 @@ static bool send_request(int fd, const struct network_request *request)
     } else {
         len = snprintf(line, sizeof line, "%s\n", commands[request->command]);
     }
-    bool is_sent = send(fd, line, (size_t)len, MSG_NOSIGNAL) == len;
-    wipe_memory(line, sizeof line);
-    wipe_memory(password, sizeof password);
-    return is_sent;
+    return send(fd, line, (size_t)len, MSG_NOSIGNAL) == len;
 }
 
 static void read_answer(int fd, struct network_news *news)
 {
-    char *answer = xalloc(ANSWER_SIZE);
+    SCOPED_FREE char *answer = xalloc(ANSWER_SIZE);
     size_t len = 0;
     while (len < ANSWER_SIZE) {
         ssize_t got = recv(fd, answer + len, ANSWER_SIZE - len, 0);
@@ -238,7 +238,6 @@ static void read_answer(int fd, struct network_news *news)
         read_line(line, news);
         line = end + 1;
     }
-    free(answer);
 }
 
 static void *run(void *arg)

@@ -79,10 +79,9 @@ static int write_report(struct scene *scene, struct output *output)
                                                look.type_scale == SCALE_LARGE, "has_more",
                                                !is_whole, "pages", output->reports));
     }
-    json_t *report =
+    json_auto_t *report =
         json_pack("{s:I, s:o}", "at", (json_int_t)scene_moment(scene), "variants", looks);
     bool is_written = json_dumpf(report, stdout, JSON_COMPACT) == 0 && fflush(stdout) == 0;
-    json_decref(report);
     return is_written ? 0 : fail(EXIT_FAILED, "the report cannot be written");
 }
 
@@ -149,11 +148,9 @@ int main(int argc, char **argv)
         (struct scene_look){str_equal(values[OPT_LANG], "zh") ? LANG_ZH : LANG_EN,
                             values[OPT_LARGE] != NULL ? SCALE_LARGE : SCALE_NORMAL, false, false};
     json_error_t error;
-    json_t *input = json_loadf(stdin, JSON_REJECT_DUPLICATES, &error);
+    json_auto_t *input = json_loadf(stdin, JSON_REJECT_DUPLICATES, &error);
     if (input == NULL) {
         return options_complain(&program, "the input is not JSON: %s", error.text);
     }
-    int result = answer(input, &output);
-    json_decref(input);
-    return result;
+    return answer(input, &output);
 }

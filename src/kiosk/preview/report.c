@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "kiosk/screens/pages/arrange.h"
 
@@ -50,7 +51,7 @@ static bool overflows(const struct draw_cmd *line, const struct text_measure *me
 static void check_line(const struct draw_list *list, const struct draw_cmd *line,
                        const struct text_measure *measure, json_t *misfits)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const char *text = line->text.utf8;
     size_t len = strlen(text), mark = strlen(ELLIPSIS);
     const char *whole = find_whole(list, line->box, text);
@@ -61,7 +62,6 @@ static void check_line(const struct draw_list *list, const struct draw_cmd *line
     } else if (overflows(line, measure)) {
         add_misfit(misfits, "overflow", whole != NULL ? whole : text);
     }
-    arena_fini(&arena);
 }
 
 static bool lacks_line(const struct draw_list *list, const struct draw_cmd *cmd)

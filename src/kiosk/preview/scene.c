@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/copy.h"
 #include "core/crypto/env_real.h"
@@ -123,7 +124,7 @@ static enum status take_picture(struct scene *scene, const char *hash, const cha
 static enum status fill_store(struct scene *scene)
 {
     const struct scene_input *input = &scene->input;
-    json_t *rows = json_array();
+    json_auto_t *rows = json_array();
     enum status status = OK;
     json_array_extend(rows, (json_t *)input->feed);
     for (size_t i = 0; status == OK && i < json_array_size(input->content); i++) {
@@ -134,17 +135,15 @@ static enum status fill_store(struct scene *scene)
         } else if (str_equal(kind, content_kind_word(CONTENT_PLAN))) {
             /* A floor plan is inserted directly. Replication would hold it back until its picture
              * has arrived, and the preview's input does not include that picture. */
-            char *body = json_dumps(object, JSON_COMPACT);
+            SCOPED_FREE char *body = json_dumps(object, JSON_COMPACT);
             db_run(store_db(scene->store), "INSERT INTO content(kind, id, body) VALUES(?1, ?2, ?3)",
                    "sss", kind, id, body);
-            free(body);
         } else {
             json_array_append_new(rows, json_pack("{s:s, s:s++, s:O}", "t", "content", "k", kind,
                                                   "/", id, "b", object));
         }
     }
     status = status == OK ? replica_stage(scene->store, rows, false) : status;
-    json_decref(rows);
     return status == OK ? replica_merge(scene->store, NULL, true, false, &(struct feed_cursor){0})
                         : status;
 }

@@ -5,15 +5,15 @@
 #include <stdlib.h>
 
 #include "base/arena.h"
+#include "base/scope.h"
 #include "lib/db/engine.h"
 #include "lib/db/read_ahead.h"
 
 static void drop_query(struct query **link)
 {
-    struct query *query = *link;
+    SCOPED_FREE struct query *query = *link;
     *link = query->next;
     query->db->engine->finalize(query);
-    free(query);
 }
 
 void db_close(struct db *db)

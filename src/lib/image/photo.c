@@ -1,5 +1,6 @@
 #include "lib/image/photo.h"
 
+#include "base/scope.h"
 #include "base/wipe.h"
 #include "lib/image/internal.h"
 
@@ -38,7 +39,7 @@ enum status photo_encode(const void *file, size_t len, struct buf *out)
 {
     struct dot_limits limits = {PHOTO_PIXELS_MAX, PHOTO_WHOLE_PIXELS_MAX, PHOTO_KEPT_PIXELS};
     struct picture picture;
-    struct buf jpeg = {0};
+    SCOPED_SECRET_BUF jpeg = {0};
     enum status status = picture_read_within(file, len, PHOTO_SIDE_PX, limits, &picture);
     /* Gravel and leaves pack badly. Such a photo looks better smaller than coarser. */
     while (status == OK && (status = encode_small(&picture, &jpeg)) == OK && jpeg.len == 0) {
@@ -47,7 +48,6 @@ enum status photo_encode(const void *file, size_t len, struct buf *out)
     if (status == OK) {
         buf_append(out, jpeg.data, jpeg.len);
     }
-    buf_wipe(&jpeg);
     erase(&picture);
     return status;
 }

@@ -1,12 +1,13 @@
 #include "lib/image/screenshot.h"
 
+#include "base/scope.h"
 #include "lib/image/internal.h"
 
 enum { BEST_QUALITY = 80, LEAST_QUALITY = 20, QUALITY_STEP = 20 };
 
 static enum status encode_within_limit(const struct picture *picture, struct buf *out)
 {
-    struct buf jpeg = {0};
+    SCOPED_BUF jpeg = {0};
     enum status status = ERR_LIMIT;
     for (int quality = BEST_QUALITY; quality >= LEAST_QUALITY && status != OK;
          quality -= QUALITY_STEP) {
@@ -17,7 +18,6 @@ static enum status encode_within_limit(const struct picture *picture, struct buf
     if (status == OK) {
         buf_append(out, jpeg.data, jpeg.len);
     }
-    buf_fini(&jpeg);
     return status;
 }
 

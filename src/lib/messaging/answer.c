@@ -177,7 +177,7 @@ static enum messaging_pickup read_aliyun_call(const json_t *root)
          MESSAGING_NOT_CONNECTED},
         {"200101 200102 200103", MESSAGING_PENDING},
     };
-    json_t *record = json_loads(text_of(root, "Data"), 0, NULL);
+    json_auto_t *record = json_loads(text_of(root, "Data"), 0, NULL);
     const char *state = text_of(record, "state");
     bool has_lasted = json_number_value(json_object_get(record, "duration")) > 0;
     enum messaging_pickup pickup =
@@ -185,7 +185,6 @@ static enum messaging_pickup read_aliyun_call(const json_t *root)
     for (size_t i = 0; i < sizeof known / sizeof known[0]; i++) {
         pickup = messaging_code_is_in(known[i].states, state) ? known[i].pickup : pickup;
     }
-    json_decref(record);
     return pickup;
 }
 
@@ -281,7 +280,7 @@ static bool is_missing_right(const char *code)
 static bool read_body(enum messaging_kind kind, enum messaging_way way,
                       const struct messaging_answer *answer, struct messaging_result *out)
 {
-    json_t *root = json_loadb(answer->body, answer->body_len, 0, NULL);
+    json_auto_t *root = json_loadb(answer->body, answer->body_len, 0, NULL);
     bool is_read = false;
     if (kind == MESSAGING_WECOM || kind == MESSAGING_DINGTALK) {
         is_read = read_number(kind, json_object_get(root, "errcode"), out);
@@ -292,7 +291,6 @@ static bool read_body(enum messaging_kind kind, enum messaging_way way,
     } else if (kind == MESSAGING_TENCENT) {
         is_read = read_tencent(way, answer, json_object_get(root, "Response"), out);
     }
-    json_decref(root);
     if (is_read && is_question(answer) && is_missing_right(out->code)) {
         out->pickup = MESSAGING_FORBIDDEN;
     }

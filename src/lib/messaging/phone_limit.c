@@ -6,6 +6,7 @@
 
 #include "base/arena.h"
 #include "base/later.h"
+#include "base/scope.h"
 #include "base/str.h"
 
 enum {
@@ -140,7 +141,7 @@ instant phone_limit_opens(const struct phone_limits *limits, enum messaging_way 
 size_t phone_limit_play(const struct phone_limits *limits, enum messaging_way way,
                         struct phone_wish *wishes, size_t n)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     instant *times = arena_array(&arena, n + 1, sizeof *times);
     size_t sent = 0;
     for (struct phone_wish *wish = wishes; wish < wishes + n; wish++) {
@@ -150,6 +151,5 @@ size_t phone_limit_play(const struct phone_limits *limits, enum messaging_way wa
             times[sent++] = at;
         }
     }
-    arena_fini(&arena);
     return sent;
 }

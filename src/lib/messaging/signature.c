@@ -6,6 +6,7 @@
 
 #include <sodium.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/wipe.h"
 #include "lib/messaging/messaging.h"
@@ -85,8 +86,8 @@ static size_t decode_webhook_key(const char *secret, unsigned char key[WEBHOOK_K
 bool messaging_webhook_secret_is_valid(const char *secret)
 {
     unsigned char key[WEBHOOK_KEY_MAX];
+    SCOPED_WIPE(key);
     size_t len = decode_webhook_key(secret, key);
-    wipe_memory(key, sizeof key);
     return len > 0;
 }
 
@@ -94,13 +95,13 @@ const char *signature_webhook(struct arena *arena, const char *secret, const cha
                               const char *body)
 {
     unsigned char key[WEBHOOK_KEY_MAX];
+    SCOPED_WIPE(key);
     size_t len = decode_webhook_key(secret, key);
     const char *signature = NULL;
     if (len > 0) {
         const char *text = arena_printf(arena, "%s.%" PRId64 ".%s", id, now, body);
         signature = arena_printf(arena, "v1,%s", hmac_base64(arena, key, len, text));
     }
-    wipe_memory(key, sizeof key);
     return signature;
 }
 

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "base/arena.h"
+#include "base/scope.h"
 #include "lib/postgres/session.h"
 #include "lib/postgres/set.h"
 
@@ -67,7 +68,7 @@ static bool fetch_portion(struct postgres *self, struct statement *statement)
 static void open_cursor(struct postgres *self, struct statement *statement,
                         const struct parameters *parameters)
 {
-    struct buf sql = {0};
+    SCOPED_BUF sql = {0};
     statement->cursor = ++self->pipeline.names;
     statement->is_cursor_held = self->transaction == TRANSACTION_NONE;
     buf_printf(&sql, "DECLARE c%" PRId64 " NO SCROLL CURSOR %s FOR %s", statement->cursor,
@@ -76,7 +77,6 @@ static void open_cursor(struct postgres *self, struct statement *statement,
     if (!fetch_portion(self, statement)) {
         statement->cursor = 0;
     }
-    buf_fini(&sql);
 }
 
 /* Returns the memo's place for the result, or NULL. Only while reading ahead may a result still be
@@ -236,7 +236,7 @@ static void *prepare(struct db *db, const char *sql)
 
 static void finalize(struct query *query)
 {
-    struct statement *statement = query->statement;
+    SCOPED_FREE struct statement *statement = query->statement;
     postgres_await(postgres_of(query->db)); /* The pipeline may still point to it. */
     drop_result(postgres_of(query->db), statement);
     memo_empty(&statement->memo, libpq_of(query->db));
@@ -244,7 +244,6 @@ static void finalize(struct query *query)
     buf_fini(&statement->set.sql);
     buf_fini(&statement->translation.sql);
     footprint_fini(&statement->footprint);
-    free(statement);
 }
 
 static void start(struct query *query, const struct db_value *values, int n, enum db_rows rows)

@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "base/hash.h"
+#include "base/scope.h"
 
 enum { ENTRIES_MAX = 2304 }; /* one for each request of the largest batch */
 
@@ -83,10 +84,9 @@ void memo_empty(struct memo *memo, const struct libpq *pq)
 {
     for (int i = 0; i < MEMO_BUCKETS; i++) {
         while (memo->buckets[i] != NULL) {
-            struct memo_entry *entry = memo->buckets[i];
+            SCOPED_FREE struct memo_entry *entry = memo->buckets[i];
             memo->buckets[i] = entry->next;
             pq->clear(entry->result);
-            free(entry);
         }
     }
     memo->len = 0;

@@ -5,6 +5,7 @@
 
 #define LOG_MODULE "db"
 #include "base/log.h"
+#include "base/scope.h"
 
 enum { RETRY_PAUSE_MS = 500 };
 
@@ -56,13 +57,12 @@ static enum status need_schema(struct postgres *self)
                  "it with yizhanctl setup, migrate or restore");
         return ERR_NOT_FOUND;
     }
-    struct buf script = {0};
+    SCOPED_BUF script = {0};
     buf_printf(&script,
                "SELECT pg_advisory_xact_lock(" LOCK_WRITE ");"
                "CREATE SCHEMA IF NOT EXISTS " POSTGRES_SCHEMA ";%s%s",
                dialect_functions, own_objects);
     status = connection_run(connection, script.data, NULL);
-    buf_fini(&script);
     return status;
 }
 

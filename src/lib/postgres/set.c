@@ -6,6 +6,7 @@
 
 #include "base/arena.h"
 #include "base/hash.h"
+#include "base/scope.h"
 
 enum { BUCKETS = 1024 };
 enum { TYPE_BYTEA_ARRAY = 1001, TYPE_TEXT_ARRAY = 1009, TYPE_INT8_ARRAY = 1016 };
@@ -224,9 +225,8 @@ void sets_receive(struct set *list, const struct libpq *pq)
 static void free_run(struct run *run, const struct libpq *pq)
 {
     while (run->first != NULL) {
-        struct element *element = run->first;
+        SCOPED_FREE struct element *element = run->first;
         run->first = element->next_in_run;
-        free(element);
     }
     for (int i = 0; i < DB_VALUES_MAX; i++) {
         buf_fini(&run->arrays[i]);
@@ -238,13 +238,12 @@ static void free_run(struct run *run, const struct libpq *pq)
 void sets_drop(struct set **list, const struct libpq *pq)
 {
     for (; *list != NULL; *list = (*list)->next) {
-        struct set_rows *rows = (*list)->rows;
+        SCOPED_FREE struct set_rows *rows = (*list)->rows;
         while (rows->run != NULL) {
             struct run *run = rows->run;
             rows->run = run->earlier;
             free_run(run, pq);
         }
-        free(rows);
         (*list)->rows = NULL;
     }
 }

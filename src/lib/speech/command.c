@@ -20,6 +20,7 @@
 #include "base/ascii.h"
 #include "base/bundled.h"
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "lib/speech/wave.h"
 
@@ -46,7 +47,7 @@ static char **split(struct arena *arena, const char *command)
 
 uint64_t voice_command_stamp(const char *command)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     uint64_t stamp = HASH_BEGIN;
     for (char **word = split(&arena, command); *word != NULL; word++) {
         const char *equals = strchr(*word, '=');
@@ -56,7 +57,6 @@ uint64_t voice_command_stamp(const char *command)
             stamp = hash_word(hash_word(stamp, (uint64_t)file.st_size), (uint64_t)file.st_mtime);
         }
     }
-    arena_fini(&arena);
     return stamp;
 }
 
@@ -234,8 +234,8 @@ enum voice_outcome voice_command_run(const struct voice_call *call, struct buf *
                                      size_t why_size)
 {
     enum { OPEN_FOLDERS = 8 };
-    struct arena arena = {0};
-    struct buf line = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_SECRET_BUF line = {0};
     enum voice_outcome outcome = VOICE_FAILED;
     /* The runtime folder is in memory, so a temporary copy of the speech reaches no disk. */
     const char *runtime = getenv("XDG_RUNTIME_DIR");
@@ -266,7 +266,5 @@ enum voice_outcome voice_command_run(const struct voice_call *call, struct buf *
     shut(&child.input);
     shut(&child.output);
     buf_wipe(&child.written);
-    buf_wipe(&line);
-    arena_fini(&arena);
     return outcome;
 }

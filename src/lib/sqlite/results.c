@@ -5,6 +5,7 @@
 
 #include "base/arena.h"
 #include "base/hash.h"
+#include "base/scope.h"
 
 /* The limits keep one long list from using up the room. A value takes about VALUE_BYTES beside its
  * text. */
@@ -29,13 +30,12 @@ static void drop_all(struct results *results)
 {
     for (size_t i = 0; results->bytes > 0 && i < RESULTS_BUCKETS; i++) {
         while (results->buckets[i] != NULL) {
-            struct result *result = results->buckets[i];
+            SCOPED_FREE struct result *result = results->buckets[i];
             for (size_t k = 0; k < result->values.len / sizeof(sqlite3_value *); k++) {
                 sqlite3_value_free(get_values(result)[k]);
             }
             results->buckets[i] = result->next;
             buf_fini(&result->values);
-            free(result);
         }
     }
     results->bytes = 0;

@@ -7,6 +7,7 @@
 
 #include "base/arena.h"
 #include "base/buf.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "lib/messaging/answer.h"
 #include "lib/messaging/request.h"
@@ -139,9 +140,8 @@ void transport_destroy(struct transport *transport)
     }
     transport_abort(transport);
     while (transport->transfers != NULL) {
-        struct transfer *transfer = transport->transfers;
+        SCOPED_FREE struct transfer *transfer = transport->transfers;
         transport->transfers = transfer->next;
-        free(transfer);
     }
     if (transport->multi != NULL) {
         transport->lib.multi_cleanup(transport->multi);
@@ -279,12 +279,10 @@ void transport_start(struct transport *transport, int64_t tag,
     hex_encode(random, sizeof random, nonce);
     struct messaging_attempt attempt = {.now = env->wall(env->ctx), .nonce = nonce};
     struct messaging_request request;
-    struct arena arena = {0};
+    SCOPED_SECRET_ARENA arena = {0};
     if (messaging_request_build(&arena, account, message, &attempt, &request, &transfer->result)) {
         launch(transport, transfer, &request);
     }
-    arena_wipe(&arena);
-    arena_fini(&arena);
 }
 
 /* ---- waiting ---- */

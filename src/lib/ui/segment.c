@@ -3,6 +3,7 @@
 #include <assert.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/utf8.h"
 #include "base/wipe.h"
 
@@ -68,13 +69,13 @@ static void divide_run(const char *text, struct character *run, size_t n)
 int segment_measure_cost(const uint32_t *points, size_t n)
 {
     char text[4 * SEGMENT_ROW_MAX] = "";
+    SCOPED_WIPE(text);
     struct character run[SEGMENT_ROW_MAX + 1] = {0};
     assert(n <= SEGMENT_ROW_MAX);
     for (size_t i = 0; i < n; i++) {
         run[i + 1].end = run[i].end + utf8_put(points[i], text + run[i].end);
     }
     divide_run(text, run, n);
-    wipe_memory(text, sizeof text);
     return run[n].cost;
 }
 

@@ -11,6 +11,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 
 _Static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__, "samples are sent as they are in memory");
@@ -109,10 +110,9 @@ static void send_event(struct wyoming_connection *self, const char *type, json_t
                        size_t payload_len)
 {
     char line[256];
-    json_t *header = json_pack("{ss so sI}", "type", type, "data", data, "payload_length",
-                               (json_int_t)payload_len);
+    json_auto_t *header = json_pack("{ss so sI}", "type", type, "data", data, "payload_length",
+                                    (json_int_t)payload_len);
     size_t len = json_dumpb(header, line, sizeof line, JSON_COMPACT);
-    json_decref(header);
     if (len == 0 || len >= sizeof line) {
         fail(self, ERR_LIMIT);
         return;
@@ -205,11 +205,10 @@ enum status wyoming_check(const struct wyoming_call *call)
 {
     struct wyoming_connection self = open_connection(call);
     send_event(&self, "describe", json_object(), 0);
-    json_t *info = await_event(&self, "info");
+    json_auto_t *info = await_event(&self, "info");
     if (json_array_size(json_object_get(info, "asr")) == 0) {
         fail(&self, ERR_NOT_FOUND);
     }
-    json_decref(info);
     return close_connection(&self);
 }
 
@@ -235,14 +234,13 @@ static enum status transcribe_piece(const struct wyoming_call *call, const char 
         send_bytes(&self, samples + at, len);
     }
     send_event(&self, "audio-stop", json_object(), 0);
-    json_t *transcript = await_event(&self, "transcript");
+    json_auto_t *transcript = await_event(&self, "transcript");
     const char *text = json_string_value(json_object_get(transcript, "text"));
     if (text != NULL) {
         join_text(out, language, text);
     } else {
         fail(&self, ERR_PARSE);
     }
-    json_decref(transcript);
     return close_connection(&self);
 }
 
@@ -271,7 +269,7 @@ enum status wyoming_transcribe(const struct wyoming_call *call, const char *lang
 {
     int64_t until_ms = read_clock_ms() + call->limit_ms;
     struct wyoming_call rest = *call;
-    struct buf text = {0};
+    SCOPED_SECRET_BUF text = {0};
     enum status status = OK;
     buf_reserve(&text, TRANSCRIPT_BYTES); /* Growing would leave a copy behind. */
     for (size_t at = 0, len = 0; at < n && status == OK; at += len) {
@@ -282,6 +280,5 @@ enum status wyoming_transcribe(const struct wyoming_call *call, const char *lang
     if (status == OK) {
         buf_append(out, text.data, text.len);
     }
-    buf_wipe(&text);
     return status;
 }

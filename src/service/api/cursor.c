@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "lib/db/db.h"
 
@@ -55,7 +56,7 @@ void api_cursor_mark(struct store *store, const struct env *env, struct api_curs
                                  cursor->turn / API_TURNS_PER_OP);
     if (query_next(row)) {
         unsigned char hash[HASH_SIZE];
-        struct buf marked = {0};
+        SCOPED_BUF marked = {0};
         size_t len = 0;
         const void *id = query_blob(row, 0, &len);
         buf_append(&marked, id, len);
@@ -63,7 +64,6 @@ void api_cursor_mark(struct store *store, const struct env *env, struct api_curs
         query_end(row);
         env->hash(env->ctx, marked.data, marked.len, hash);
         hex_encode(hash, (API_CURSOR_MARK_SIZE - 1) / 2, cursor->mark);
-        buf_fini(&marked);
     }
 }
 

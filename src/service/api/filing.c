@@ -77,7 +77,7 @@ static void prepare(struct api_call *call, const json_t *body, const char *stati
 void api_prepare_filing(struct api_call *call)
 {
     static const char *const members[] = {"station", "kind", "answers", "contact", "urgency", NULL};
-    json_t *body = api_write_begin(call);
+    json_auto_t *body = api_write_begin(call);
     if (body != NULL && api_write_check_members(call, body, "", members)) {
         const char *station = row_text(body, "station");
         if (catalogue_find_station(store_catalogue(call->store), station) != NULL &&
@@ -87,5 +87,4 @@ void api_prepare_filing(struct api_call *call)
             api_fail_field(call, "station", "Expected one of the stations that /stations lists.");
         }
     }
-    json_decref(body);
 }

@@ -74,12 +74,11 @@ void api_prepare_move(struct api_call *call)
     static const char *const members[] = {"move", "note", "until", NULL};
     struct api_request request;
     instant until = 0;
-    json_t *body = api_find_request(call, &request) ? api_write_begin(call) : NULL;
+    json_auto_t *body = api_find_request(call, &request) ? api_write_begin(call) : NULL;
     if (body != NULL && api_write_check_members(call, body, "", members) && take_kind(call, body) &&
         check_note(call, json_object_get(body, "note")) && take_until(call, body, &until)) {
         make_op(call, row_text(body, "note"), until);
     }
-    json_decref(body);
 }
 
 /* A system may finish a request that it had before its kind became confidential or was removed. */

@@ -102,7 +102,7 @@ void api_show_personal(struct api_call *call)
         api_fail_busy(call);
         return;
     }
-    json_t *person = request_reader_open(&reader, call->ticket, query_int(row, 0));
+    json_auto_t *person = request_reader_open(&reader, call->ticket, query_int(row, 0));
     const char *state;
     if (person != NULL) {
         state = "shown";
@@ -117,5 +117,4 @@ void api_show_personal(struct api_call *call)
                json_pack("{ss so so so}", "state", state, "contact", make_contact(person),
                          "answers", api_answers_json(call->store, call->ticket, person), "history",
                          api_personal_history_json(call, call->ticket)));
-    json_decref(person);
 }

@@ -161,10 +161,9 @@ static void add_filed(const struct api_call *call, const char *ticket, json_t *r
             number_show(query_text(row, FILED_COLUMN_MERGED_INTO), number);
             api_set_string(request, "merged_into", number);
         }
-        json_t *body = json_loads(query_text(row, FILED_COLUMN_BODY), 0, NULL);
+        json_auto_t *body = json_loads(query_text(row, FILED_COLUMN_BODY), 0, NULL);
         query_end(row);
         json_object_set_new(request, "answers", api_answers_json(call->store, ticket, body));
-        json_decref(body);
     }
 }
 

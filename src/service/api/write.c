@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/body.h"
 #include "core/store/records/query.h"
@@ -28,14 +29,13 @@ static void tidy_string(json_t *string)
     if (strstr(text, "\r\n") == NULL) {
         return;
     }
-    struct buf plain = {0};
+    SCOPED_SECRET_BUF plain = {0};
     for (const char *at = text; *at != '\0'; at++) {
         if (!str_starts(at, "\r\n")) {
             buf_putc(&plain, *at);
         }
     }
     json_string_set(string, plain.data);
-    buf_wipe(&plain);
 }
 
 static bool is_whole_real(const json_t *value)

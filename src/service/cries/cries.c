@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "core/domain/public_words.h"
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/envelopes/typed.h"
@@ -178,9 +179,8 @@ static bool has_number(struct store *store, const struct hub_keys *keys, const c
                       "s", ticket) != 0;
     for (int64_t op = 0; !has && (op = find_next_text(store, ticket, op)) != 0;) {
         enum sealed_state state;
-        json_t *person = envelope_open(store, keys, op, &state);
+        json_auto_t *person = envelope_open(store, keys, op, &state);
         has = has_number_in(person);
-        json_decref(person);
     }
     return has;
 }
@@ -227,12 +227,10 @@ static void call_staff(struct store *store, struct alarm *cry, instant now)
 static bool tells_of_danger(struct store *store, int64_t op, const json_t *person)
 {
     struct query *row = db_query(store->db, "SELECT body FROM op WHERE n = ?1", "i", op);
-    json_t *body = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
+    json_auto_t *body = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
     query_end(row);
-    bool is_so = crisis_is_danger(crisis_form_find_in_answers(person)) ||
-                 crisis_is_danger(crisis_form_find_in_answers(body));
-    json_decref(body);
-    return is_so;
+    return crisis_is_danger(crisis_form_find_in_answers(person)) ||
+           crisis_is_danger(crisis_form_find_in_answers(body));
 }
 
 /* Appends to `marks` the timer keys of the earlier texts on the same ticket as operation `op` whose
@@ -261,7 +259,7 @@ static bool check(struct store *store, const struct hub_keys *keys, struct buf *
     int64_t op = strtoll(marks->data + at, NULL, 10);
     enum sealed_state state;
     struct alarm cry = {.raised_at = 0};
-    json_t *person = envelope_open(store, keys, op, &state);
+    json_auto_t *person = envelope_open(store, keys, op, &state);
     if (state == SEALED_INCOMPLETE) {
         set_mark(store, op, now + ARRIVING_S);
         return false;
@@ -277,7 +275,6 @@ static bool check(struct store *store, const struct hub_keys *keys, struct buf *
     instant morning = is_cry && !gives_number && !has_number(store, keys, cry.ticket)
                           ? use_up_night(store, cry.station, now)
                           : 0;
-    json_decref(person);
     if (morning != 0) {
         set_mark(store, op, morning);
     } else if (is_cry) {
@@ -292,7 +289,7 @@ bool cries_catch_up(struct store *store, const struct hub_keys *keys, instant ne
     if (next_due == 0 || next_due > now + AT_ONCE_S) {
         return false;
     }
-    struct buf marks = {0};
+    SCOPED_BUF marks = {0};
     bool has_called = false;
     struct query *row = db_query(
         store->db, "SELECT key FROM due WHERE kind = ?1 AND at <= ?2 ORDER BY length(key), key",
@@ -304,7 +301,6 @@ bool cries_catch_up(struct store *store, const struct hub_keys *keys, instant ne
     for (size_t at = 0; at < marks.len; at += strlen(marks.data + at) + 1) {
         has_called = check(store, keys, &marks, at, now) || has_called;
     }
-    buf_fini(&marks);
     return has_called;
 }
 

@@ -7,6 +7,7 @@
 #include <jansson.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "base/service.h"
 #include "base/str.h"
 #include "base/version.h"
@@ -45,7 +46,7 @@ enum {
 /* Gives "" if the hub has not been upgraded on this machine. */
 static void read_release_file(const char *db, char out[META_VALUE_MAX])
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char path[PATH_MAX], *text = NULL;
     size_t len = 0;
     location_name_file(path, db, RELEASE_ENDING);
@@ -53,7 +54,6 @@ static void read_release_file(const char *db, char out[META_VALUE_MAX])
         !str_copy(out, META_VALUE_MAX, text)) {
         out[0] = '\0';
     }
-    arena_fini(&arena);
 }
 
 /* A full disk must not keep the hub from starting. */

@@ -1,6 +1,7 @@
 #include "service/intent/answer_text.h"
 
 #include "base/buf.h"
+#include "base/scope.h"
 #include "core/content/catalogue/building.h"
 #include "core/i18n/msg/forms.h"
 #include "core/i18n/msg/hours.h"
@@ -58,13 +59,11 @@ static const char *tapped_words(const struct phrasing *as, const struct draft_pl
     if (place->room[0]) {
         parts[n++] = text_fmt(as->arena, as->lang, MSG_PLACE_ROOM_NAME, place->room);
     }
-    struct buf words = {0};
+    SCOPED_BUF words = {0};
     for (size_t i = 0; i < n; i++) {
         buf_printf(&words, "%s%s", i ? " " : "", parts[i]);
     }
-    const char *kept = arena_strdup(as->arena, words.data ? words.data : "");
-    buf_fini(&words);
-    return kept;
+    return arena_strdup(as->arena, words.data ? words.data : "");
 }
 
 /* Both, or the one that is there. */

@@ -204,10 +204,9 @@ static const char *read_part(const json_t *person, int part)
 
 const char *card_details_say(const struct card_details *details, int part, struct arena *arena)
 {
-    json_t *person = json_loads(details->person.json, 0, NULL);
+    json_auto_t *person = json_loads(details->person.json, 0, NULL);
     const char *words = read_part(person, part);
     words = arena_printf(arena, "%s%s", words != NULL ? words : "",
                          part == CARD_SURNAME ? row_text(person, "address") : "");
-    json_decref(person);
     return words;
 }

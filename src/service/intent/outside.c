@@ -5,6 +5,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/envelope.h"
 #include "core/staff/stead.h"
@@ -33,7 +34,7 @@ static void put_form(const struct intent *intent, struct buf *text)
 void outside_make_ids(const struct outside_source *source, const struct intent *intent,
                       struct jot *out)
 {
-    struct buf text = {0};
+    SCOPED_SECRET_BUF text = {0};
     buf_printf(&text, "yizhan outside 1 %s %s ", op_kind_word(intent->kind), source->seed);
     if (!source->is_seed_alone) {
         buf_printf(&text, "%s %s ", intent->person.json, intent_ticket(intent));
@@ -41,7 +42,6 @@ void outside_make_ids(const struct outside_source *source, const struct intent *
     }
     stead_make_ids(source->store, source->env, intent->kind, text.data, &out->op,
                    op_makes_ticket(intent->kind) ? out->ticket : NULL);
-    buf_wipe(&text);
 }
 
 static void add_member(struct buf *body, const char *name, const char *value)
@@ -55,7 +55,7 @@ static void add_member(struct buf *body, const char *name, const char *value)
 static enum status seal(const struct outside_source *source, const struct intent_person *person,
                         struct jot *out)
 {
-    struct buf personal = {0};
+    SCOPED_SECRET_BUF personal = {0};
     buf_puts(&personal, person->json);
     enum status status = envelope_seal(source->store, source->env, source->cost, &personal,
                                        person->phone, &out->box, &out->envelope);
@@ -64,7 +64,6 @@ static enum status seal(const struct outside_source *source, const struct intent
         out->envelope.has_contact = true;
         memcpy(out->envelope.contact, person->card, sizeof out->envelope.contact);
     }
-    buf_wipe(&personal);
     return status;
 }
 
@@ -114,13 +113,12 @@ static enum status add_further(const struct outside_source *source, struct inten
 
 static void name_collector(const struct intent *booking, const char *ticket, struct intent *out)
 {
-    json_t *person = json_pack("{ss}", "name", booking->person.collector);
+    json_auto_t *person = json_pack("{ss}", "name", booking->person.collector);
     *out = (struct intent){
         .kind = OP_ENTRUST, .move.who = NAMED_ADULT, .person.erase_days = NAMED_KEPT_DAYS};
     str_copy(out->move.ticket, sizeof out->move.ticket, ticket);
     str_copy(out->helper, sizeof out->helper, booking->helper);
     (void)json_dumpb(person, out->person.json, sizeof out->person.json - 1, JSON_COMPACT);
-    json_decref(person);
 }
 
 static enum status make_further(const struct outside_source *source, const struct intent *intent,
@@ -167,7 +165,7 @@ static void submit_one(struct store *store, const struct env *env, struct outsid
     const struct envelope *envelope = jot->box != NULL ? &jot->envelope : NULL;
     struct apply_context context = {
         .arrived_at = env->wall(env->ctx), .proof = op->proof, .by_staff = op->is_authorised};
-    struct buf other = {0};
+    SCOPED_BUF other = {0};
     bool is_final = false;
     op->is_repeat = query_op_verdict(store, &jot->op, &op->verdict, &is_final);
     if (op->is_repeat) {
@@ -178,7 +176,6 @@ static void submit_one(struct store *store, const struct env *env, struct outsid
         op->status = store_submit_as(store, op->kind, jot->body.data, &jot->op, envelope, &context,
                                      &op->verdict);
     }
-    buf_fini(&other);
 }
 
 static bool has_place(const struct outside_op *op)

@@ -1,5 +1,6 @@
 #include "service/public/attempt.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/booking_status.h"
 #include "core/domain/request.h"
@@ -57,12 +58,10 @@ static bool still_holds(struct store *store, const struct jot *ids, const struct
 static bool are_taken(struct store *store, const struct jot *ids)
 {
     struct verdict verdict;
-    struct buf other = {0};
+    SCOPED_BUF other = {0};
     bool is_final = false;
-    bool is_taken = query_op_verdict(store, &ids->op, &verdict, &is_final) ||
-                    query_ticket_json(store, ids->ticket, &other, NULL);
-    buf_fini(&other);
-    return is_taken;
+    return query_op_verdict(store, &ids->op, &verdict, &is_final) ||
+           query_ticket_json(store, ids->ticket, &other, NULL);
 }
 
 enum public_attempt public_attempt_choose(struct outside_source *source,

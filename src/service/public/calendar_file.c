@@ -5,6 +5,7 @@
 #include <time.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/own_time.h"
 #include "core/content/catalogue/timetable.h"
@@ -140,11 +141,11 @@ static void put_event(struct buf *out, uint64_t id, const struct station *statio
 const char *calendar_file_write(struct store *store, const struct public_ticket *ticket,
                                 enum lang lang, instant now, struct arena *arena)
 {
-    struct buf out = {0};
+    SCOPED_BUF out = {0};
     buf_puts(&out, "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//Yizhan//Bookings//EN\r\n");
     for (size_t i = 0; i == 0 || i < ticket->dates_n; i++) {
         const char *number = ticket->dates_n > 0 ? ticket->dates[i].ticket : ticket->view.ticket;
-        struct buf json = {0};
+        SCOPED_BUF json = {0};
         struct ticket_view view;
         if (query_ticket_json(store, number, &json, NULL) &&
             ticket_view_parse(json.data, arena, &view) == OK &&
@@ -153,10 +154,7 @@ const char *calendar_file_write(struct store *store, const struct public_ticket 
             reading.is_kept = true;
             put_event(&out, make_id(store, number), ticket->station, &reading);
         }
-        buf_fini(&json);
     }
     buf_puts(&out, "END:VCALENDAR\r\n");
-    const char *file = arena_strdup(arena, out.data);
-    buf_fini(&out);
-    return file;
+    return arena_strdup(arena, out.data);
 }

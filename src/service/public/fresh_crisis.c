@@ -1,5 +1,6 @@
 #include "service/public/fresh_crisis.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/requests/additions.h"
@@ -10,15 +11,12 @@ enum { FRESH_S = 5 * MINUTE_S };
 static enum crisis find_in_addition(struct store *store, const struct hub_keys *keys,
                                     const char *ticket, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_SECRET_ARENA arena = {0};
     const struct addition *last = additions_list(store, keys, NULL, ticket, &arena);
     bool is_fresh = last != NULL && last->at > now - FRESH_S &&
                     db_int(store->db, 0, "SELECT 1 FROM op WHERE n = ?1 AND body ->> 'via' = ?2",
                            "is", last->op, OUTSIDE_VIA_PHONE) != 0;
-    enum crisis crisis = is_fresh ? crisis_form_find(last->text) : CRISIS_NONE;
-    arena_wipe(&arena);
-    arena_fini(&arena);
-    return crisis;
+    return is_fresh ? crisis_form_find(last->text) : CRISIS_NONE;
 }
 
 struct fresh_crisis fresh_crisis_find(struct store *store, const struct hub_keys *keys,
@@ -36,7 +34,7 @@ struct fresh_crisis fresh_crisis_find(struct store *store, const struct hub_keys
         return found;
     }
     int64_t op = query_int(query, 0);
-    json_t *body = json_loads(query_text(query, 1), 0, NULL);
+    json_auto_t *body = json_loads(query_text(query, 1), 0, NULL);
     query_end(query);
     const struct request_kind *kind =
         catalogue_find_request(store_catalogue(store), row_text(body, "request"));
@@ -44,11 +42,9 @@ struct fresh_crisis fresh_crisis_find(struct store *store, const struct hub_keys
     /* The page of a danger has its own numbers. */
     if (str_equal(row_text(body, "via"), OUTSIDE_VIA_PHONE) &&
         (found.urgency == NULL || !found.urgency->is_danger)) {
-        json_t *person = envelope_open(store, keys, op, NULL);
+        json_auto_t *person = envelope_open(store, keys, op, NULL);
         found.crisis =
             crisis_pick(crisis_form_find_in_answers(person), crisis_form_find_in_answers(body));
-        json_decref(person);
     }
-    json_decref(body);
     return found;
 }

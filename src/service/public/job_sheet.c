@@ -61,7 +61,8 @@ static bool is_released(const json_t *filing, const struct field *place)
 static void add_place(const struct job_reader *reader, const char *ticket, const json_t *filing,
                       const struct field *field, struct job_sheet *sheet)
 {
-    json_t *personal = find_value(filing, field->id) == NULL ? open_personal(reader, ticket) : NULL;
+    json_auto_t *personal =
+        find_value(filing, field->id) == NULL ? open_personal(reader, ticket) : NULL;
     const json_t *typed =
         answers_place_is_typed(field, personal) ? find_value(personal, field->id) : NULL;
     bool is_chosen = personal == NULL ? find_value(filing, field->id) != NULL
@@ -73,7 +74,6 @@ static void add_place(const struct job_reader *reader, const char *ticket, const
                                      is_exact ? PLACE_SHOWS_CHOSEN : PLACE_SHOWS_AREA);
     sheet->lacks_place = sheet->place[0] == '\0';
     sheet->is_vague = field->class != FIELD_CLASS_PERSONAL && !is_exact;
-    json_decref(personal);
 }
 
 static void add_answers(const struct job_reader *reader, const char *ticket, const json_t *filing,
@@ -99,7 +99,7 @@ static void add_answers(const struct job_reader *reader, const char *ticket, con
 struct job_sheet job_sheet_read(const struct job_reader *reader, const struct job *job)
 {
     struct store *store = reader->store;
-    json_t *filing = load_filing(store, job->ticket);
+    json_auto_t *filing = load_filing(store, job->ticket);
     const char *form = row_text(filing, "request"), *spot = row_text(filing, "spot");
     struct job_sheet sheet = {
         .kind = text_in(retired_find_title(store, true, job->kind, reader->arena), reader->lang),
@@ -110,7 +110,6 @@ struct job_sheet job_sheet_read(const struct job_reader *reader, const struct jo
         add_answers(reader, job->ticket, filing, retired_find_request(store, form, reader->arena),
                     &sheet);
     }
-    json_decref(filing);
     return sheet;
 }
 
@@ -145,7 +144,7 @@ static size_t add_wish(const struct job_reader *reader, const char *value, struc
 static size_t add_wishes(const struct job_reader *reader, const char *ticket, struct job_time *out,
                          size_t n)
 {
-    json_t *filing = load_filing(reader->store, ticket);
+    json_auto_t *filing = load_filing(reader->store, ticket);
     const char *form = row_text(filing, "request");
     const struct request_kind *kind =
         retired_is_discreet(reader->store, true, form)
@@ -161,7 +160,6 @@ static size_t add_wishes(const struct job_reader *reader, const char *ticket, st
             n = add_wish(reader, json_string_value(json_array_get(value, k)), out, n);
         }
     }
-    json_decref(filing);
     return n;
 }
 
@@ -207,9 +205,8 @@ bool job_sheet_is_held(struct store *store, const struct job *job, instant now)
 static const char *say_typed_door(const struct job_reader *reader, const struct field *field,
                                   const json_t *personal)
 {
-    json_t *label = json_string(field->label.zh);
+    json_auto_t *label = json_string(field->label.zh);
     bool is_door = field->kind == FIELD_TEXT && inferred_mentions(label, MSG_REQUESTS_DOOR_WORDS);
-    json_decref(label);
     const char *typed = json_string_value(find_value(personal, field->id));
     return is_door && typed != NULL ? arena_strdup(reader->arena, typed) : "";
 }
@@ -234,12 +231,12 @@ bool job_sheet_read_contact(const struct job_reader *reader, const struct job *j
                             struct job_contact *out)
 {
     struct arena *arena = reader->arena;
-    json_t *personal =
+    json_auto_t *personal =
         job_may_see_contact(reader->store, job) ? open_personal(reader, job->ticket) : NULL;
     if (personal == NULL) {
         return false;
     }
-    json_t *filing = load_filing(reader->store, job->ticket);
+    json_auto_t *filing = load_filing(reader->store, job->ticket);
     const struct request_kind *kind =
         retired_find_request(reader->store, row_text(filing, "request"), arena);
     const char *name = row_text(personal, "name"), *way = row_text(personal, "notify");
@@ -252,8 +249,6 @@ bool job_sheet_read_contact(const struct job_reader *reader, const struct job *j
         out->doors = arena_array(arena, kind->fields_len + 1, sizeof *out->doors);
         add_doors(reader, kind, filing, personal, out);
     }
-    json_decref(filing);
-    json_decref(personal);
     return true;
 }
 

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/phone_code.h"
 #include "core/domain/phone.h"
@@ -41,9 +42,9 @@ static void make_mark(const struct hub_keys *keys, const char *phone, instant at
                       char out[PHONE_MARK_SIZE])
 {
     char text[TIME_TEXT_SIZE + PHONE_SIZE];
+    SCOPED_WIPE(text);
     (void)snprintf(text, sizeof text, "%lld %s", (long long)at, phone);
     phone_mark_make(keys, text, out);
-    keys_wipe(text, sizeof text);
 }
 
 static enum code_fate judge(const char *state, instant at, instant now)

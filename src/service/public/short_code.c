@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/booking_status.h"
 #include "core/i18n/msg/tickets.h"
@@ -17,14 +18,12 @@ enum { HOLDS_S = 30 * DAY_S };
 static bool is_current(struct store *store, const char *number, instant now,
                        enum verdict_code *verdict)
 {
-    struct arena arena = {0};
-    struct buf json = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF json = {0};
     struct ticket_view view = {.is_request = false};
     struct slip_date dates[BOOKING_DATES_MAX];
     bool is_known = query_ticket_json(store, number, &json, NULL) &&
                     ticket_view_parse(json.data, &arena, &view) == OK;
-    buf_fini(&json);
-    arena_fini(&arena);
     instant over_at = view.is_request ? view.closed_at : view.ends_at;
     /* One slip can book several dates. If the first date was refused, `number` has no ticket of its
      * own, but the other dates keep the slip valid. */

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/presence.h"
 #include "core/domain/booking_status.h"
@@ -147,14 +148,13 @@ void public_ticket_find(struct store *store, struct arena *arena, const char *re
 void public_ticket_open(struct store *store, const struct hub_keys *keys, struct arena *arena,
                         struct public_ticket *ticket)
 {
-    struct buf json = {0};
+    SCOPED_SECRET_BUF json = {0};
     struct ticket_view view;
     if (ticket->access == ACCESS_CODE &&
         query_ticket_opened_json(store, keys, ticket->view.ticket, &json, NULL) &&
         ticket_view_parse(json.data, arena, &view) == OK) {
         ticket->view = view;
     }
-    buf_wipe(&json);
 }
 
 bool public_ticket_is_open(const struct public_ticket *ticket, instant now)

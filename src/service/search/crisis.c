@@ -2,6 +2,7 @@
 
 #include <assert.h>
 
+#include "base/scope.h"
 #include "core/i18n/msg/search.h"
 #include "service/search/crisis_words.h"
 #include "service/search/transcript.h"
@@ -179,7 +180,7 @@ static bool rule_holds(const struct reading *reading, const struct crisis_rule *
 
 static enum crisis find_crisis(const char *text, bool is_heard)
 {
-    struct arena arena = {0};
+    SCOPED_SECRET_ARENA arena = {0};
     struct reading reading = {crisis_words_find(&arena, text, is_heard),
                               arena_array(&arena, crisis_sets_len, sizeof(bool)), 0};
     enum crisis crisis = CRISIS_NONE;
@@ -199,8 +200,6 @@ static enum crisis find_crisis(const char *text, bool is_heard)
         bool counts = crisis == CRISIS_NONE || rule->crisis == CRISIS_SELF_HARM;
         crisis = counts && rule_holds(&reading, rule) ? rule->crisis : crisis;
     }
-    arena_wipe(&arena);
-    arena_fini(&arena);
     return crisis;
 }
 

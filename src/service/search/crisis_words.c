@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/wipe.h"
 #include "lib/ime/tones.h"
 #include "lib/ui/segment.h"
@@ -59,6 +60,7 @@ static void add_sound(struct reader *reader, size_t start, struct sound sound)
 static void add_syllable(struct reader *reader, size_t start, size_t len)
 {
     char plain[SPELT_MAX + 1];
+    SCOPED_WIPE(plain);
     words_spell_plainly(reader->letters + start, len, plain);
     for (size_t name = 0; name < tone_names_len; name++) {
         if (memcmp(plain, reader->plain_names[name], sizeof plain) == 0) {
@@ -69,7 +71,6 @@ static void add_syllable(struct reader *reader, size_t start, size_t len)
                                      is_exact ? SLIP_NONE : SLIP_ACCENT});
         }
     }
-    wipe_memory(plain, sizeof plain);
 }
 
 /* Fills cost[i] with the price of splitting the letters from i on: 1 for a syllable, and STRAY_COST
@@ -98,6 +99,7 @@ static uint64_t read_run(struct reader *reader, size_t start, size_t len)
 {
     int cost[POSITIONS];
     uint8_t lengths[POSITIONS];
+    SCOPED_WIPE(lengths);
     uint64_t reached = position_bit(start), ends = position_bit(start + len);
     split_run(reader->letters + start, len, cost, lengths);
     bool is_pinyin = cost[0] < (len >= STRAY_RUN_LEAST ? 2 : 1) * STRAY_COST;
@@ -114,7 +116,6 @@ static uint64_t read_run(struct reader *reader, size_t start, size_t len)
             }
         }
     }
-    wipe_memory(lengths, sizeof lengths);
     return ends;
 }
 
@@ -141,6 +142,7 @@ static void read_text(struct reader *reader, const char *text)
     struct crisis_spans *spans = reader->spans;
     const char *end = text + strlen(text);
     struct token token;
+    SCOPED_WIPE(token);
     uint64_t unit_ends = 0;
     while (spans->len < SEARCH_TYPED_MAX && token_next(&text, end, &token)) {
         size_t start = spans->len, room = SEARCH_TYPED_MAX - start;
@@ -159,7 +161,6 @@ static void read_text(struct reader *reader, const char *text)
     for (size_t at = 1; at <= spans->len; at++) {
         spans->units_before[at] = (uint8_t)(spans->units_before[at - 1] + (unit_ends >> at & 1));
     }
-    wipe_memory(&token, sizeof token);
 }
 
 /* ---- symbols ---- */
@@ -324,6 +325,8 @@ static int measure_gain(const struct reader *reader, const struct crisis_word *w
 {
     enum { AROUND = 2 };
     uint32_t heard[SEGMENT_ROW_MAX] = {0}, meant[SEGMENT_ROW_MAX] = {0};
+    SCOPED_WIPE(heard);
+    SCOPED_WIPE(meant);
     size_t n = 0, end = start + word->symbols_len;
     for (size_t at = start > AROUND ? start - AROUND : 0;
          at < end + AROUND && at < reader->spans->len && n < SEGMENT_ROW_MAX; at++, n++) {
@@ -332,10 +335,7 @@ static int measure_gain(const struct reader *reader, const struct crisis_word *w
             meant[n] = crisis_symbols[crisis_numbers[word->first + at - start]].point;
         }
     }
-    int gain = segment_measure_cost(heard, n) - segment_measure_cost(meant, n);
-    wipe_memory(heard, sizeof heard);
-    wipe_memory(meant, sizeof meant);
-    return gain;
+    return segment_measure_cost(heard, n) - segment_measure_cost(meant, n);
 }
 
 /* Returns whether other characters stand for the word. They may differ more if they make little

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "service/search/index.h"
 
@@ -148,7 +149,7 @@ static void keep_links(struct linker *linker, struct index_subject *subject)
 
 void links_make(struct search_index *index, const struct catalogue *catalogue)
 {
-    struct arena scratch = {0};
+    SCOPED_ARENA scratch = {0};
     struct linker linker = {.index = index,
                             .best = arena_array(&scratch, index->items_n, sizeof(float)),
                             .sum = arena_array(&scratch, index->items_n, sizeof(float))};
@@ -171,5 +172,4 @@ void links_make(struct search_index *index, const struct catalogue *catalogue)
         follow_lead(&linker, index->subjects[i].leads_to);
         keep_links(&linker, &index->subjects[i]);
     }
-    arena_fini(&scratch);
 }

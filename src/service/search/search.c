@@ -3,6 +3,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/on_offer.h"
 #include "features/emergency/content.h"
@@ -98,7 +99,7 @@ static const float *weigh_days(const struct search_index *index,
 static struct search_hit *find_hits(struct search *search, const struct search_question *question,
                                     bool is_heard, struct arena *arena, size_t *n)
 {
-    struct arena scratch = {0};
+    SCOPED_SECRET_ARENA scratch = {0};
     (void)search_prepare(search, question->catalogue, question->station);
     struct typed *typed =
         typed_scan(&scratch, search->index, question->lang, question->typed, is_heard);
@@ -114,8 +115,6 @@ static struct search_hit *find_hits(struct search *search, const struct search_q
             hits[i].is_only_related = false;
         }
     }
-    arena_wipe(&scratch);
-    arena_fini(&scratch);
     return hits;
 }
 
@@ -131,7 +130,7 @@ struct search_hit *search_ask_heard(struct search *search, const struct search_q
     enum { PARTS_MAX = 4 };
     struct search_question part = *question;
     struct search_hit *best = NULL;
-    struct arena scratch = {0};
+    SCOPED_SECRET_ARENA scratch = {0};
     part.typed = transcript_drop_courtesies(&scratch, question->typed);
     for (int i = 0; i < PARTS_MAX && part.typed != NULL; i++) {
         size_t found = 0;
@@ -142,8 +141,6 @@ struct search_hit *search_ask_heard(struct search *search, const struct search_q
         }
         part.typed = typed_find_next_part(part.typed);
     }
-    arena_wipe(&scratch);
-    arena_fini(&scratch);
     return best;
 }
 

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/utf8.h"
 #include "base/wipe.h"
 #include "service/search/sounds.h"
@@ -96,9 +97,8 @@ static void cut_loop(char *text)
 static bool has_word(const char *text)
 {
     struct token token;
-    bool is_found = token_next(&text, text + strlen(text), &token);
-    wipe_memory(&token, sizeof token);
-    return is_found;
+    SCOPED_WIPE(token);
+    return token_next(&text, text + strlen(text), &token);
 }
 
 const char *transcript_clean(struct arena *arena, const char *raw)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/wipe.h"
 #include "lib/ime/tones.h"
 #include "service/search/sounds.h"
@@ -86,6 +87,7 @@ static void read_syllable(struct lattice *lattice, size_t start, size_t len)
     struct typed *typed = lattice->typed;
     const char *letters = typed->letters + start;
     char plain[SPELT_MAX + 1];
+    SCOPED_WIPE(plain);
     size_t end = start + len;
     bool is_whole = words_is_syllable(letters, len), is_pinyin = typed->lang == LANG_ZH;
     words_spell_plainly(letters, len, plain);
@@ -116,7 +118,6 @@ static void read_syllable(struct lattice *lattice, size_t start, size_t len)
                            is_whole ? SLIP_OTHER_SOUND : typo_kind(letters, len, name));
         }
     }
-    wipe_memory(plain, sizeof plain);
 }
 
 static void add_similar_sounds(struct lattice *lattice, size_t heard, size_t start)
@@ -202,6 +203,7 @@ static void lay_out(struct typed *typed, const char *text)
 {
     const char *end = text + strlen(text);
     struct token token;
+    SCOPED_WIPE(token);
     while (typed->len < SEARCH_TYPED_MAX && token_next(&text, end, &token)) {
         size_t start = typed->len, len = fit_token(&token, start);
         typed->piece_bounds |= start == 0 || token.gap != GAP_NONE ? position_bit(start) : 0;
@@ -215,13 +217,13 @@ static void lay_out(struct typed *typed, const char *text)
         }
     }
     typed->piece_bounds |= position_bit(typed->len);
-    wipe_memory(&token, sizeof token);
 }
 
 static void read_tokens(struct lattice *lattice, const char *text)
 {
     const char *whole = text, *text_end = text + strlen(text);
     struct token token;
+    SCOPED_WIPE(token);
     for (size_t start = 0, end = 0;
          start < lattice->typed->len && token_next(&text, text_end, &token); start = end) {
         end = start + fit_token(&token, start);
@@ -242,7 +244,6 @@ static void read_tokens(struct lattice *lattice, const char *text)
             }
         }
     }
-    wipe_memory(&token, sizeof token);
 }
 
 struct typed *typed_scan(struct arena *arena, const struct search_index *index, enum lang lang,
@@ -283,11 +284,11 @@ const char *typed_find_next_part(const char *at)
 {
     const char *end = at + strlen(at), *next = NULL;
     struct token token;
+    SCOPED_WIPE(token);
     size_t len = 0;
     while (len <= SEARCH_TYPED_MAX && token_next(&at, end, &token)) {
         len += token.point != 0 ? 1 : token.len;
         next = next == NULL || len <= SEARCH_TYPED_MAX / 2 ? at : next;
     }
-    wipe_memory(&token, sizeof token);
     return len > SEARCH_TYPED_MAX ? next : NULL;
 }

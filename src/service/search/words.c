@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/utf8.h"
 #include "base/wipe.h"
 #include "lib/ime/tones.h"
@@ -153,11 +154,10 @@ static int compare_names(const void *a, const void *b)
 bool words_is_syllable(const char *letters, size_t len)
 {
     char name[TONE_NAME_SIZE] = "";
+    SCOPED_WIPE(name);
     if (len >= TONE_NAME_SIZE) {
         return false;
     }
     memcpy(name, letters, len);
-    bool is_known = bsearch(name, tone_names, tone_names_len, sizeof name, compare_names) != NULL;
-    wipe_memory(name, sizeof name);
-    return is_known;
+    return bsearch(name, tone_names, tone_names_len, sizeof name, compare_names) != NULL;
 }

@@ -260,8 +260,8 @@ static void grow_object(const struct installer *installer, struct example *examp
         return;
     }
     json_t *own = json_deep_copy(old);
-    json_t *was = make_object((struct making){installer, example, false, NULL});
-    json_t *now = make_object((struct making){installer, example, true, NULL});
+    json_auto_t *was = make_object((struct making){installer, example, false, NULL});
+    json_auto_t *now = make_object((struct making){installer, example, true, NULL});
     if (example->section->kind == CONTENT_MENU) {
         add_tiles(json_object_get(own, KEY_ORDER), json_object_get(was, KEY_ORDER),
                   json_object_get(now, KEY_ORDER), addition->left_out);
@@ -271,8 +271,6 @@ static void grow_object(const struct installer *installer, struct example *examp
         grow(own, was, now);
     }
     put_object(addition, example, own);
-    json_decref(was);
-    json_decref(now);
 }
 
 /* ---- adding an object that the station does not have yet ---- */
@@ -347,9 +345,8 @@ static void add_station_keys(const struct installer *installer, json_t *content)
         const struct thing thing = {"station", installer->station, "", key->key};
         const struct rule *rule = rule_find(shape, key->key);
         if (rule != NULL && json_object_get(copy_holder(content, &thing), key->key) == NULL) {
-            json_t *value = check_value(&checker, key, rule);
+            json_auto_t *value = check_value(&checker, key, rule);
             (void)copy_set(content, &thing, value);
-            json_decref(value);
         }
     }
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/revision.h"
 #include "service/setup/tree.h"
@@ -262,7 +263,7 @@ static void add_group(struct examples *examples, const struct node *group, enum 
 
 static void add_programmes(struct examples *examples, enum lang lang)
 {
-    struct buf all = {0};
+    SCOPED_BUF all = {0};
     for (const struct node *one = yaml_first(examples->plan, "groups"); one; one = one->next) {
         add_group(examples, one, lang, &all);
     }
@@ -272,7 +273,6 @@ static void add_programmes(struct examples *examples, enum lang lang)
     if (all.len > 0) {
         memcpy(examples->programmes, all.data, all.len);
     }
-    buf_fini(&all);
 }
 
 struct node *examples_read_tree(const struct examples *examples, const char *name)

@@ -194,8 +194,7 @@ void handling_apply(const struct installer *installer, const struct station_kind
             ? shared_make_own(examples->features, content, installer->station, form->own)
             : form->own;
     const struct thing thing = {"request", arena_strdup(examples->arena, id), "", ""};
-    json_t *own = json_deep_copy(copy_holder(content, &thing));
+    json_auto_t *own = json_deep_copy(copy_holder(content, &thing));
     handling_fit_form(kinds, form, handling, NULL, own, examples->arena);
     (void)copy_set(content, &thing, own);
-    json_decref(own);
 }

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/shared.h"
@@ -205,7 +206,7 @@ static void add_programme(struct listing *listing, const struct programme *progr
 static void add_recorded(struct listing *listing)
 {
     const struct installer *installer = listing->installer;
-    json_t *records = copy_list(listing->few, content_kind_word(CONTENT_ORIGIN));
+    json_auto_t *records = copy_list(listing->few, content_kind_word(CONTENT_ORIGIN));
     for (size_t i = 0; i < json_array_size(records); i++) {
         const json_t *record = json_array_get(records, i);
         const char *key = arena_strdup(listing->arena, json_word(record, "programme"));
@@ -217,13 +218,12 @@ static void add_recorded(struct listing *listing)
             add_row(listing, describe(listing, key, json_array()), !runs);
         }
     }
-    json_decref(records);
 }
 
 static void add_unlisted(struct listing *listing, const char *kind)
 {
     struct arena *arena = listing->arena;
-    json_t *all = copy_list(listing->installer->content, kind);
+    json_auto_t *all = copy_list(listing->installer->content, kind);
     for (size_t i = 0; i < json_array_size(all); i++) {
         const json_t *object = json_array_get(all, i);
         const char *id = json_word(object, "id"), *name = arena_printf(arena, "%s/%s", kind, id);
@@ -242,7 +242,6 @@ static void add_unlisted(struct listing *listing, const char *kind)
                     !is_offered(listing, name));
         }
     }
-    json_decref(all);
 }
 
 struct installed_list installed_list(const struct installer *installer)
@@ -288,14 +287,12 @@ static json_t *make_name(const struct installed_object *first, const json_t *con
     if (json_object_get(first->json, "name") != NULL) {
         return json_deep_copy(json_object_get(first->json, "name"));
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct wording zh = {.copy = content, .lang = LANG_ZH, .arena = &arena};
     const struct wording en = {.copy = content, .lang = LANG_EN, .arena = &arena};
     const char *kind = content_kind_word(first->kind);
-    json_t *name = json_make_text(words_of_object(&zh, kind, first->json),
-                                  words_of_object(&en, kind, first->json));
-    arena_fini(&arena);
-    return name;
+    return json_make_text(words_of_object(&zh, kind, first->json),
+                          words_of_object(&en, kind, first->json));
 }
 
 void installed_record(const struct installed *installed, const char *station, json_t *content)

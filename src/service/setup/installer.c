@@ -130,7 +130,7 @@ void installer_begin(struct installer *installer, struct examples *examples, con
     *installer =
         (struct installer){examples, station, content, tree_make(examples->arena, NODE_MAP),
                            tree_make(examples->arena, NODE_MAP)};
-    json_t *roles = list_roles(installer);
+    json_auto_t *roles = list_roles(installer);
     for (struct example *one = examples->all; one != NULL; one = one->next) {
         const char *id =
             json_word(roles, name_role(examples->arena, one->section,
@@ -146,17 +146,14 @@ void installer_begin(struct installer *installer, struct examples *examples, con
         one->own = id[0] != '\0' ? arena_strdup(examples->arena, id) : NULL;
         one->is_new = false;
     }
-    json_decref(roles);
 }
 
 static bool has_any(const struct installer *installer, const char *key)
 {
     const struct section *section = section_of_key(&installer->examples->sections, key);
-    json_t *all =
+    json_auto_t *all =
         section != NULL ? copy_list(installer->content, content_kind_word(section->kind)) : NULL;
-    bool has = json_array_size(all) > 0;
-    json_decref(all);
-    return has;
+    return json_array_size(all) > 0;
 }
 
 bool installer_holds(const struct installer *installer, const struct node *names, bool with_new)

@@ -86,10 +86,8 @@ static const char *judge_name(const struct nearby_reader *reader, const char *na
 static const char *judge_object_name(const struct nearby_reader *reader, const char *kind,
                                      const char *name)
 {
-    json_t *others = copy_list(reader->target.content, kind);
-    const char *problem = judge_name(reader, name, others);
-    json_decref(others);
-    return problem;
+    json_auto_t *others = copy_list(reader->target.content, kind);
+    return judge_name(reader, name, others);
 }
 
 /* Takes the object, and returns the id that it gets. */
@@ -280,21 +278,18 @@ bool nearby_add(struct nearby *nearby, struct nearby_target target, enum lang la
         nearby->problems[list] = add_lines(&reader, list, nearby->lines[list]);
         is_sound = is_sound && nearby->problems[list] == NULL;
     }
-    json_t *all = copy_list(target.content, "road");
+    json_auto_t *all = copy_list(target.content, "road");
     for (size_t i = 0; i < json_array_size(reader.streets); i++) {
         for (size_t k = 0; k < json_array_size(all); k++) {
             link_crossing(json_array_get(reader.streets, i), json_array_get(all, k));
         }
     }
-    json_decref(all);
     json_decref(reader.streets);
     return is_sound;
 }
 
 bool nearby_check(struct nearby *nearby, enum lang lang, struct arena *arena)
 {
-    json_t *content = json_object();
-    bool is_sound = nearby_add(nearby, (struct nearby_target){content, "", NULL, ""}, lang, arena);
-    json_decref(content);
-    return is_sound;
+    json_auto_t *content = json_object();
+    return nearby_add(nearby, (struct nearby_target){content, "", NULL, ""}, lang, arena);
 }

@@ -45,9 +45,9 @@ void origin_set(json_t *content, const char *station, const char *programme, con
     edit_make_id(kind, station, programme, id);
     const json_t *old = copy_object(content, kind, id);
     old = old != NULL ? old : origin_find(content, station, programme);
-    json_t *record = old != NULL ? json_copy((json_t *)old)
-                                 : json_pack("{s:s, s:s, s:s}", "id", id, "station", station,
-                                             "programme", programme);
+    json_auto_t *record = old != NULL ? json_copy((json_t *)old)
+                                      : json_pack("{s:s, s:s, s:s}", "id", id, "station", station,
+                                                  "programme", programme);
     if (is_empty(value)) {
         json_object_del(record, key);
     } else {
@@ -56,7 +56,6 @@ void origin_set(json_t *content, const char *station, const char *programme, con
     if (!json_equal(old, record)) {
         (void)copy_set(content, &(struct thing){kind, json_word(record, "id"), "", ""}, record);
     }
-    json_decref(record);
     json_decref(value);
 }
 

@@ -383,10 +383,8 @@ static json_t *decode_length(const char *code)
 
 static const char *say_length(const char *code, enum lang lang, struct arena *arena)
 {
-    json_t *length = decode_length(code);
-    const char *words = stated_say_limit(length, lang, arena);
-    json_decref(length);
-    return words;
+    json_auto_t *length = decode_length(code);
+    return stated_say_limit(length, lang, arena);
 }
 
 static const char *write_length(struct slot slot, const char *typed)
@@ -395,7 +393,7 @@ static const char *write_length(struct slot slot, const char *typed)
         !key_list_has(node_word(slot.question->entry, "choices"), typed)) {
         return text_get(slot.lang, MSG_QUESTIONS_UNCHOSEN);
     }
-    json_t *length = decode_length(typed);
+    json_auto_t *length = decode_length(typed);
     if (slot.question->type == QUESTION_LIMIT) {
         json_object_set(slot.holder, slot.key, length);
     } else {
@@ -403,7 +401,6 @@ static const char *write_length(struct slot slot, const char *typed)
         json_object_del(slot.holder, "hours");
         json_object_set(slot.holder, json_word(length, "unit"), json_object_get(length, "n"));
     }
-    json_decref(length);
     return NULL;
 }
 

@@ -89,7 +89,7 @@ static bool applies(const struct question *question, const json_t *object)
 static void ask_about(struct questions *questions, const struct example *example, bool is_name)
 {
     const struct examples *examples = questions->examples;
-    json_t *object = NULL;
+    json_auto_t *object = NULL;
     for (const struct node *entry = yaml_first(examples->plan, "questions"); entry != NULL;
          entry = entry->next) {
         const char *only = node_word(entry, "for");
@@ -126,7 +126,6 @@ static void ask_about(struct questions *questions, const struct example *example
             questions->all[questions->n++] = question;
         }
     }
-    json_decref(object);
 }
 
 /* A service's facts are those of the event or form that it opens. */
@@ -347,21 +346,19 @@ static bool fill_objects(struct questions *questions, json_t *content)
 static void match_twins(const json_t *ordinary, json_t *content, struct arena *arena)
 {
     json_t *within = question_find_value(ordinary, "urgencies.usual.within", arena);
-    json_t *forms = within != NULL ? copy_list(content, "request") : NULL;
+    json_auto_t *forms = within != NULL ? copy_list(content, "request") : NULL;
     for (size_t i = 0; i < json_array_size(forms); i++) {
         const json_t *form = json_array_get(forms, i);
         if (stated_is_same(form, ordinary, "station") &&
             str_equal(json_text(json_object_get(form, "shown"), LANG_ZH),
                       json_text(json_object_get(ordinary, "name"), LANG_ZH)) &&
             !json_equal(within, question_find_value(form, "urgencies.usual.within", arena))) {
-            json_t *twin = json_deep_copy(form);
+            json_auto_t *twin = json_deep_copy(form);
             json_object_set(question_find_value(twin, "urgencies.usual", arena), "within", within);
             (void)copy_set(content, &(struct thing){"request", json_word(form, "id"), "", ""},
                            twin);
-            json_decref(twin);
         }
     }
-    json_decref(forms);
 }
 
 /* A programme that gets a new name has only that one. */
@@ -439,9 +436,9 @@ static const char *say_answer(const struct question *question, const json_t *con
     if (node_flag(question->entry, "unsaid")) {
         return "";
     }
-    json_t *before =
+    json_auto_t *before =
         json_pack("{s:o*}", "any/", view_object(question->examples, question->example, content));
-    json_t *after = content != NULL ? json_incref(before) : json_deep_copy(before);
+    json_auto_t *after = content != NULL ? json_incref(before) : json_deep_copy(before);
     bool is_answered = true;
     if (content == NULL) {
         is_answered = question_write(question, json_object_get(after, "any/")) == NULL;
@@ -450,8 +447,6 @@ static const char *say_answer(const struct question *question, const json_t *con
     const char *words =
         is_answered ? arena_strdup(arena, question_say(question, json_object_get(after, "any/")))
                     : "";
-    json_decref(before);
-    json_decref(after);
     return hole == NULL || words[0] == '\0'
                ? words
                : arena_printf(arena, "%.*s%s%s", (int)(hole - pattern), pattern, words, hole + 1);

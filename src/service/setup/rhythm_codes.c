@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/load/check.h"
 
@@ -61,12 +62,11 @@ const char *rhythm_encode(const struct recurrence *days, struct arena *arena)
 
 bool rhythm_decode(const char *code, struct recurrence *out)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     bool is_found = false;
     for (int n = 0; !is_found && code[0] != '\0' && rhythm_get(n, out); n++) {
         is_found = str_equal(rhythm_encode(out, &arena), code);
     }
-    arena_fini(&arena);
     return is_found;
 }
 
@@ -117,7 +117,7 @@ void rhythm_unpack(json_t *service, struct arena *arena)
     const char *starts = find_clock(when, strchr(when, ':'), arena),
                *ends = find_clock(when, strrchr(when, ':'), arena);
     struct bookable times = {0};
-    struct arena scratch = {0};
+    SCOPED_ARENA scratch = {0};
     bool has_hours = clock_parse(starts, &times.starts_s) && clock_parse(ends, &times.ends_s);
     for (int n = 0; has_hours && rhythm_get(n, &times.recurrence); n++) {
         if (str_equal(rhythm_say(&scratch, &times).zh, when)) {
@@ -127,7 +127,6 @@ void rhythm_unpack(json_t *service, struct arena *arena)
             break;
         }
     }
-    arena_fini(&scratch);
 }
 
 void rhythm_pack(json_t *service, struct arena *arena)

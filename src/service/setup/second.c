@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/editable.h"
@@ -55,12 +56,12 @@ static json_t *find_fate(const json_t *fates, uint64_t kinds, const char *id)
 static void redirect_references(const struct second_station *second, json_t *object,
                                 const struct rule *rule, const json_t *fates)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct checker checker = examples_make_checker(second->examples);
     struct spots spots = {.arena = &arena};
     const struct content_problem root = {.kind = "", .id = "", .item = "", .key = "", .path = ""};
     /* A copy is checked, because the checker's tree points into strings that are replaced below. */
-    json_t *old = json_deep_copy(object);
+    json_auto_t *old = json_deep_copy(object);
     checker.arena = &arena;
     json_decref(check_object(&checker, json_tree_make(&spots, root, old, rule, 0), rule->shape));
     for (const struct reference *one = checker.references; one != NULL; one = one->next) {
@@ -69,9 +70,7 @@ static void redirect_references(const struct second_station *second, json_t *obj
             question_set_value(object, spots.all[one->at.line - 1].path, json_incref(fate), &arena);
         }
     }
-    json_decref(old);
     free(spots.all);
-    arena_fini(&arena);
 }
 
 /* Removes null references from `value`, together with the entries that need them. Returns false if
@@ -116,7 +115,7 @@ static void apply_fates(const struct second_station *second, json_t *content, js
             const struct rule rule = {
                 .type = VALUE_OBJECT,
                 .shape = section_of_name(&second->examples->sections, name)->shape};
-            json_t *object = json_deep_copy(old);
+            json_auto_t *object = json_deep_copy(old);
             redirect_references(second, object, &rule, fates);
             if (prune(object, &rule, true)) {
                 json_object_set(content, name, object);
@@ -124,7 +123,6 @@ static void apply_fates(const struct second_station *second, json_t *content, js
                 json_object_del(content, name);
                 json_object_set_new(lost, name_target(second, name), json_null());
             }
-            json_decref(object);
         }
         json_decref(all);
         json_decref(fates);

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/edit.h"
@@ -136,7 +137,7 @@ static json_t *make_bare(const struct examples *examples, const struct setup_ord
 
 static bool is_sound(const struct examples *examples, const json_t *bare, const json_t *content)
 {
-    json_t *edits = edits_between(examples->features, bare, content);
+    json_auto_t *edits = edits_between(examples->features, bare, content);
     struct content_problems problems =
         edits_check(examples->features, content, edits, examples->today, LANG_EN, examples->arena);
     for (size_t i = 0; i < problems.errors; i++) {
@@ -144,7 +145,6 @@ static bool is_sound(const struct examples *examples, const json_t *bare, const 
         LOG_WARN("a new station is refused: %s %s %s: %s", error->kind, error->id, error->path,
                  error->text);
     }
-    json_decref(edits);
     return problems.errors == 0;
 }
 
@@ -252,19 +252,18 @@ static bool is_declined_away(const json_t *content, const char *station, const j
 {
     const char *category = json_word(tile, "ref");
     bool is_empty = str_equal(json_word(tile, "target"), "requests") && category[0] != '\0';
-    json_t *forms = is_empty ? copy_list(content, "request") : NULL;
+    json_auto_t *forms = is_empty ? copy_list(content, "request") : NULL;
     for (size_t i = 0; is_empty && i < json_array_size(forms); i++) {
         const json_t *form = json_array_get(forms, i);
         is_empty = !str_equal(json_word(form, "category"), category) ||
                    shared_is_declined(content, station, json_word(form, "id"));
     }
-    json_decref(forms);
     return is_empty;
 }
 
 void setup_remove_empty_tiles(json_t *content, const char *station)
 {
-    json_t *menus = copy_list(content, "menu");
+    json_auto_t *menus = copy_list(content, "menu");
     for (size_t i = 0; i < json_array_size(menus); i++) {
         const json_t *menu = json_array_get(menus, i), *tiles = json_object_get(menu, KEY_ORDER);
         for (size_t k = 0; k < json_array_size(tiles); k++) {
@@ -277,7 +276,6 @@ void setup_remove_empty_tiles(json_t *content, const char *station)
             }
         }
     }
-    json_decref(menus);
 }
 
 static void fit_to_station(const struct builder *builder, json_t *content)
@@ -317,12 +315,11 @@ static bool add_programmes(struct builder *builder, json_t *bare, struct additio
  * both. The name, address, phone and hours are asked for anew. */
 static void copy_station_keys(const struct second_station *second, json_t *content)
 {
-    json_t *check_in = json_deep_copy(json_object_get(second->model_keys, "check_in"));
+    json_auto_t *check_in = json_deep_copy(json_object_get(second->model_keys, "check_in"));
     json_object_del(check_in, "grid");
     (void)copy_set(content, &(struct thing){"station", second->id, "", "check_in"}, check_in);
     (void)copy_set(content, &(struct thing){"station", second->id, "", "declines"},
                    json_object_get(second->model_keys, "declines"));
-    json_decref(check_in);
 }
 
 /* Applies the manager's review to the objects copied from another station: removes those that were
@@ -331,7 +328,7 @@ static void copy_station_keys(const struct second_station *second, json_t *conte
 static bool answer_parts(const struct second_station *second, const struct setup_order *order,
                          struct second_part *part, json_t *content)
 {
-    json_t *left_out = json_array();
+    json_auto_t *left_out = json_array();
     bool is_answered = true;
     for (; is_answered && part != NULL; part = part->next) {
         bool is_taken = !part->is_optional;
@@ -349,7 +346,6 @@ static bool answer_parts(const struct second_station *second, const struct setup
         is_answered = is_answered && second_fill_part(second, part, content);
     }
     second_leave_out(second, content, left_out);
-    json_decref(left_out);
     return is_answered;
 }
 
@@ -385,7 +381,7 @@ enum status setup_make_station(struct examples *examples, const struct setup_ord
     }
     builder.kind = kinds_find(&builder.kinds, order->kind);
     *station = setup_make_id(examples, order->answers.texts[SETUP_NAME]);
-    json_t *bare =
+    json_auto_t *bare =
         builder.kind != NULL || order->model != NULL ? make_bare(examples, order, *station) : NULL;
     if (bare == NULL) {
         return ERR_PARSE;
@@ -400,7 +396,6 @@ enum status setup_make_station(struct examples *examples, const struct setup_ord
         addition_fini(out);
         status = ERR_PARSE;
     }
-    json_decref(bare);
     return status;
 }
 
@@ -409,14 +404,11 @@ enum status setup_make_station(struct examples *examples, const struct setup_ord
 static enum status add_poster(struct store *store, const struct member *by, const char *station)
 {
     struct verdict verdict;
-    json_t *fields = json_pack("{ss ss}", "station", station, "by", by->id);
-    char *body = json_dumps(fields, JSON_COMPACT);
+    json_auto_t *fields = json_pack("{ss ss}", "station", station, "by", by->id);
+    SCOPED_FREE char *body = json_dumps(fields, JSON_COMPACT);
     const struct apply_context context = {
         .arrived_at = store->env->wall(store->env->ctx), .by_staff = true, .member = by->id};
-    enum status status = store_submit(store, OP_POSTER_ADD, body, NULL, &context, NULL, &verdict);
-    free(body);
-    json_decref(fields);
-    return status;
+    return store_submit(store, OP_POSTER_ADD, body, NULL, &context, NULL, &verdict);
 }
 
 enum status setup_start_station(struct store *store, const struct setup_order *order,

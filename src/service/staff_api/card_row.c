@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_status.h"
 #include "core/domain/calendar.h"
@@ -136,8 +137,8 @@ static void read_programme(struct store *store, struct ticket_reading *reading)
 
 enum card_need card_row_find_need(struct store *store, const char *ticket, instant now)
 {
-    struct arena arena = {0};
-    struct buf json = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_SECRET_BUF json = {0};
     struct ticket_reading reading = {.catalogue = store_catalogue(store),
                                      .audience = READER_CARD,
                                      .may_move = true,
@@ -145,34 +146,27 @@ enum card_need card_row_find_need(struct store *store, const char *ticket, insta
                                      .arena = &arena};
     bool is_read = query_ticket_json(store, ticket, &json, NULL) &&
                    ticket_view_parse(json.data, &arena, &reading.view) == OK;
-    enum card_need need = is_read ? find_need(store, &reading) : CARD_NEEDS_NOTHING;
-    buf_wipe(&json);
-    arena_fini(&arena);
-    return need;
+    return is_read ? find_need(store, &reading) : CARD_NEEDS_NOTHING;
 }
 
 void card_row_put(struct store *store, const char *ticket, bool lacks_slip, instant now,
                   struct buf *out)
 {
-    struct arena arena = {0};
-    struct buf json = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_SECRET_BUF json = {0};
     struct ticket_reading reading = {.catalogue = store_catalogue(store),
                                      .audience = READER_CARD,
                                      .may_move = !lacks_slip,
                                      .lang = LANG_ZH,
                                      .now = now,
                                      .arena = &arena};
-    json_t *told = NULL;
+    json_auto_t *told = NULL;
     if (query_ticket_json(store, ticket, &json, NULL) &&
         ticket_view_parse(json.data, &arena, &reading.view) == OK) {
         reading.view.status.is_unrated |= lacks_slip; /* Confirming needs the slip. */
         read_programme(store, &reading);
         told = describe(&reading, find_need(store, &reading));
     }
-    char *text = json_dumps(told, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(told, JSON_COMPACT);
     buf_printf(out, "\"told\":%s", text != NULL ? text : "{}");
-    free(text);
-    json_decref(told);
-    buf_wipe(&json);
-    arena_fini(&arena);
 }

@@ -127,10 +127,9 @@ bool news_since(struct store *store, const char *station, int64_t after)
         enum reach reach =
             query_is_null(op, 4) ? reach_of(store, query_text(op, 0)) : REACH_EVERYBODY;
         if (reach != REACH_NOBODY && station[0] != '\0') {
-            json_t *body = json_loads(query_text(op, 1), 0, NULL);
+            json_auto_t *body = json_loads(query_text(op, 1), 0, NULL);
             is_news = reach == REACH_ITS_STATIONS ? is_about(store, op, body, station)
                                                   : !is_distant_alarm(store, op, body, station);
-            json_decref(body);
         } else {
             is_news = reach != REACH_NOBODY;
         }

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/booking_sql.h"
 #include "core/domain/booking_status.h"
@@ -69,7 +70,7 @@ enum { ENOUGH_SESSIONS = 100 };
 static day_number add_days(const struct desk *desk, const char *station, struct session_range range,
                            bool takes_begun, struct arena *arena, struct buf *found)
 {
-    struct arena scratch = {0};
+    SCOPED_ARENA scratch = {0};
     struct coming_session *all = NULL;
     struct listed_session one;
     size_t n = session_off_between(desk->store, station, range, &scratch, &all);
@@ -86,7 +87,6 @@ static day_number add_days(const struct desk *desk, const char *station, struct 
             }
         }
     }
-    arena_fini(&scratch);
     return day;
 }
 
@@ -95,7 +95,7 @@ struct session_list participants_list_sessions(const struct desk *desk, const ch
                                                struct arena *arena)
 {
     enum { DAYS = 14, DAYS_OF_ONE = 366 };
-    struct buf found = {0};
+    SCOPED_BUF found = {0};
     day_number first = day_of_instant(from), day = first;
     day_number end = first + (programme != NULL ? DAYS_OF_ONE : DAYS);
     /* The days so far tell how many more are needed. */
@@ -111,7 +111,6 @@ struct session_list participants_list_sessions(const struct desk *desk, const ch
     if (list.n > 0) {
         memcpy(list.all, found.data, found.len);
     }
-    buf_fini(&found);
     return list;
 }
 
@@ -154,7 +153,7 @@ static bool read_participant(const struct desk *desk, const struct series *serie
 {
     size_t box_len = 0;
     const unsigned char *box = query_blob(query, AT_BOX, &box_len);
-    json_t *person = envelope_open_box(desk->keys, box, box_len);
+    json_auto_t *person = envelope_open_box(desk->keys, box, box_len);
     bool is_open = person != NULL;
     *out = (struct participant){
         .ticket = arena_strdup(arena, query_text(query, AT_TICKET)),
@@ -177,7 +176,6 @@ static bool read_participant(const struct desk *desk, const struct series *serie
         .is_double = query_int(query, AT_DOUBLE) != 0,
         .turn_at = query_int(query, AT_TURN),
         .ends_at = query_int(query, AT_ENDS)};
-    json_decref(person);
     if (is_open && series->is_collected) {
         add_named(desk, arena, out);
     }

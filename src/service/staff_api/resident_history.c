@@ -92,7 +92,7 @@ static bool has_op(const struct gathering *gathering, int64_t op)
 static void add_by_phone(struct gathering *gathering, struct history_entry entry)
 {
     const struct person_details *details = gathering->details;
-    json_t *sealed = ledger_open(gathering->call, entry.op);
+    json_auto_t *sealed = ledger_open(gathering->call, entry.op);
     const char *name = row_text(sealed, "name");
     entry.is_uncertain = details == NULL || !(person_name_equal(name, details->name) ||
                                               merged_has_name(gathering->former, name));
@@ -103,7 +103,6 @@ static void add_by_phone(struct gathering *gathering, struct history_entry entry
     } else {
         buf_append(&gathering->entries, &entry, sizeof entry);
     }
-    json_decref(sealed);
 }
 
 /* ---- the records ---- */

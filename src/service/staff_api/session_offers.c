@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/store/records/query.h"
 #include "features/booking/free_places.h"
@@ -52,7 +53,7 @@ size_t session_offers_list(struct store *store, const struct series *series, ins
     day_number today = day_of_instant(now);
     struct session_walk walk = timetable_walk(store_catalogue(store), series, today - 1,
                                               today + series->bookable.opens_days);
-    struct buf offers = {0};
+    SCOPED_BUF offers = {0};
     while (timetable_next(&walk)) {
         if (walk.plan.series->bookable.capacity > 0) {
             add_offer(store, &walk.ref, walk.plan, now, &offers);
@@ -63,6 +64,5 @@ size_t session_offers_list(struct store *store, const struct series *series, ins
     if (n > 0) {
         qsort(memcpy(*out, offers.data, offers.len), n, sizeof **out, by_start);
     }
-    buf_fini(&offers);
     return n;
 }

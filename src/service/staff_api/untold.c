@@ -5,6 +5,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/own_time.h"
 #include "core/i18n/booking_words.h"
@@ -215,7 +216,7 @@ static size_t list_untold(const struct desk *desk, struct concerned_row **out)
 
 static void put_row(const struct desk *desk, const struct concerned_row *row, struct buf *out)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct text name = retired_find_title(desk->store, row->is_request, row->programme, &arena);
     struct sentence zh = {desk, LANG_ZH, &arena, .n = 0}, en = {desk, LANG_EN, &arena, .n = 0};
     if (!row->is_request) {
@@ -246,12 +247,11 @@ static void put_row(const struct desk *desk, const struct concerned_row *row, st
     put_int(out, "changed_at", row->changed_at);
     put_int(out, "answer_hours", row->answer_hours);
     put_int(out, "answer_by", row->answer_by);
-    arena_fini(&arena);
 }
 
 static void rehearse_holders(const struct desk *desk, const struct concerned_row *rows, size_t n)
 {
-    struct buf scratch = {0};
+    SCOPED_BUF scratch = {0};
     struct desk keyless = *desk;
     struct access_shown none = {.n = 0};
     keyless.keys = NULL;
@@ -259,12 +259,11 @@ static void rehearse_holders(const struct desk *desk, const struct concerned_row
         guests_put_holder(&keyless, rows[r.i].ticket, &none, &scratch);
         (void)guests_may(desk, RIGHT_OPEN_BOOKING, rows[r.i].ticket);
     }
-    buf_fini(&scratch);
 }
 
 void untold_put(const struct desk *desk, struct access_shown *named, struct buf *out)
 {
-    struct concerned_row *rows = NULL;
+    SCOPED_FREE struct concerned_row *rows = NULL;
     size_t n = list_untold(desk, &rows), shown = n < SHOWN_MAX ? n : SHOWN_MAX;
     while (shown < n && rows[shown].person == rows[shown - 1].person &&
            rows[shown].person != rows[0].person) {
@@ -289,17 +288,15 @@ void untold_put(const struct desk *desk, struct access_shown *named, struct buf 
     put_text(out, "to",
              desk->member.station[0] != '\0' ? desk->member.station : TOLD_AT_ALL_STATIONS);
     buf_putc(out, '}');
-    free(rows);
 }
 
 void untold_put_for_hand_over(const struct desk *desk, struct buf *out)
 {
-    struct concerned_row *rows = NULL;
+    SCOPED_FREE struct concerned_row *rows = NULL;
     struct untold_count count = untold_count_people(desk);
     put_int(out, "untold", (int64_t)(count.to_ring + count.folded));
     put_int(out, "own_calls",
             (int64_t)guest_list_own_calls(desk->store, desk->member.id, desk->now, &rows));
-    free(rows);
 }
 
 /* ---- the notes that staff have written for the resident ---- */
@@ -335,9 +332,10 @@ static bool is_untold(const struct concerned_row *row, const struct ticket_view 
 static void add_words(const struct desk *desk, const struct concerned_row *row, enum lang lang,
                       json_t *pairs)
 {
-    struct arena arena = {0};
-    struct buf json = {0};
+    SCOPED_SECRET_ARENA arena = {0};
+    SCOPED_SECRET_BUF json = {0};
     struct ticket_view view = {.events_len = 0};
+    SCOPED_WIPE(view);
     if (query_ticket_opened_json(desk->store, desk->keys, row->ticket, &json, NULL) &&
         ticket_view_parse(json.data, &arena, &view) == OK) {
         const char *title =
@@ -357,16 +355,12 @@ static void add_words(const struct desk *desk, const struct concerned_row *row, 
                                                    door_word_in(&arena, lang, view.door_word)));
         }
     }
-    keys_wipe(&view, sizeof view);
-    buf_wipe(&json);
-    arena_wipe(&arena);
-    arena_fini(&arena);
 }
 
 void untold_put_words(const struct desk *desk, const char *ticket, enum lang lang,
                       struct access_shown *shown, struct buf *out)
 {
-    struct concerned_row *rows = NULL;
+    SCOPED_FREE struct concerned_row *rows = NULL;
     json_t *pairs = json_array();
     size_t own = 0, n = list_untold(desk, &rows);
     while (own < n && !str_equal(rows[own].ticket, ticket)) {
@@ -383,5 +377,4 @@ void untold_put_words(const struct desk *desk, const char *ticket, enum lang lan
     }
     matter_put_json("untold", pairs, out);
     put_int(out, "untold_at", desk->now);
-    free(rows);
 }

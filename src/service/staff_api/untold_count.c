@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "core/store/internal.h"
 #include "core/store/records/heard.h"
 #include "features/booking/guest.h"
@@ -81,7 +82,7 @@ struct untold_count untold_count_people(const struct desk *desk)
 {
     struct untold_count count = {.to_ring = 0};
     const struct untold_memo *memo = recall_rows(desk);
-    struct concerned_row *rows = xalloc((memo->n + 1) * sizeof *rows);
+    SCOPED_FREE struct concerned_row *rows = xalloc((memo->n + 1) * sizeof *rows);
     memcpy(rows, memo->rows, memo->n * sizeof *rows);
     size_t n = guest_keep_untold(desk->store, &desk->member, rows, memo->n);
     for (size_t i = 0; i < n; i++) {
@@ -90,7 +91,6 @@ struct untold_count untold_count_people(const struct desk *desk)
             count.to_ring += !rows[i].is_folded;
         }
     }
-    free(rows);
     return count;
 }
 

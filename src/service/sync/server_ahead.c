@@ -1,4 +1,5 @@
 /* Sends a sync request's reads ahead, so that all kiosks of a batch share their round trips. */
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/database/feed.h"
 #include "core/store/ops/fleet.h"
@@ -27,11 +28,10 @@ void sync_server_read_ahead(struct sync_server *server, const struct sync_call *
         feed_read_ahead(store, session->kiosk, session->station, seq, !may_wait);
     }
     if (!may_wait) {
-        struct buf nothing = {0};
+        SCOPED_BUF nothing = {0};
         struct parts_place place;
         remote_put_open(store, proof->kiosk, &nothing);
         (void)parts_wanted(store, proof->kiosk, &place);
-        buf_fini(&nothing);
     }
     db_read_ahead_end(store_db(store));
 }

@@ -7,11 +7,10 @@
 static bool is_urgent_request(struct handling *h, const struct op *op)
 {
     const struct catalogue *catalogue = store_catalogue_locked(h->server->store);
-    json_t *body = json_loads(op->body, 0, NULL);
+    json_auto_t *body = json_loads(op->body, 0, NULL);
     const struct request_kind *kind = catalogue_find_request(catalogue, wire_text(body, "request"));
     const struct urgency *urgency =
         kind != NULL ? request_find_urgency(kind, wire_text(body, "urgency")) : NULL;
-    json_decref(body);
     return urgency != NULL &&
            escalation_is_urgent(catalogue_find_escalation(catalogue, h->session->station), urgency);
 }

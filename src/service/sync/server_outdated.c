@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/fleet/level.h"
 #include "service/sync/server_private.h"
@@ -31,13 +32,11 @@ void server_outdated_reduce(struct arena *arena, struct buf *rows, struct feed_p
     /* After a snapshot the kiosk would delete all that it was not sent, such as its content. */
     page->is_snapshot = false;
     server_outdated_mirror_run(page->cursor.run);
-    json_t *list =
+    json_auto_t *list =
         json_loads(arena_printf(arena, "[%s]", rows->len > 0 ? rows->data : ""), 0, NULL);
     level_reduce_rows(list);
     recall_pools(list);
-    char *text = json_dumps(list, JSON_COMPACT | JSON_EMBED);
+    SCOPED_FREE char *text = json_dumps(list, JSON_COMPACT | JSON_EMBED);
     buf_clear(rows);
     buf_puts(rows, text != NULL ? text : "");
-    free(text);
-    json_decref(list);
 }

@@ -2,6 +2,7 @@
  * tell of one earlier. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/envelope.h"
 #include "core/store/body.h"
@@ -153,13 +154,13 @@ static void answer_with_code(struct handling *h, enum own_ask ask, const struct 
 bool server_ask_own(struct handling *h, struct buf *out)
 {
     struct own_secret secret = {0};
+    SCOPED_WIPE(secret);
     struct sent_codes codes;
     enum own_ask ask = OWN_ASK_CODE;
     while (ask < OWN_ASK_COUNT && !str_equal(wire_text(h->body, "ask"), own_ask_word(ask))) {
         ask++;
     }
     if (ask == OWN_ASK_COUNT || h->server->own.weigh == NULL || !open_secret(h, &secret)) {
-        keys_wipe(&secret, sizeof secret);
         return false;
     }
     sent_codes_find(h->server->store, h->server->keys, secret.phone, now_of(h), &codes);
@@ -168,6 +169,5 @@ bool server_ask_own(struct handling *h, struct buf *out)
     } else {
         answer_with_code(h, ask, &secret, &codes, out);
     }
-    keys_wipe(&secret, sizeof secret);
     return true;
 }

@@ -2,6 +2,7 @@
  * details, and one who only typed the ticket's number may get fewer (core/staff/bare_number.h). */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/presence.h"
@@ -67,13 +68,11 @@ static void put_state(struct handling *h, const struct ticket_view *view, struct
 
 static void put_without_password(const char *ticket, struct buf *out)
 {
-    json_t *object = json_loads(ticket, 0, NULL);
+    json_auto_t *object = json_loads(ticket, 0, NULL);
     json_object_del(object, "door_word");
     json_object_del(object, "is_word_sealed");
-    char *text = json_dumps(object, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(object, JSON_COMPACT);
     buf_puts(out, text != NULL ? text : "null");
-    free(text);
-    json_decref(object);
 }
 
 static void put_words(struct buf *out, const char *name, struct text words)
@@ -178,11 +177,11 @@ out:
 static void put_party(struct handling *h, const char *number, bool has_code, struct buf *out)
 {
     struct party party;
+    SCOPED_WIPE(party);
     bool has_slip = has_code || is_date_of_scanned_slip(h, number);
     party_read_for_holder(h->server->store, has_slip ? h->server->keys : NULL, number, now_of(h),
                           &party);
     party_put(&party, out);
-    keys_wipe(&party, sizeof party);
 }
 
 static void put_number(struct handling *h, uint32_t code, struct buf *out)

@@ -318,7 +318,7 @@ static void date_programme(struct base_versions *bases, const json_t *record)
  * shipped content that they name. Returns whether any record names an edition. */
 static bool date_by_records(struct base_versions *bases)
 {
-    json_t *records = copy_list(bases->content, content_kind_word(CONTENT_ORIGIN));
+    json_auto_t *records = copy_list(bases->content, content_kind_word(CONTENT_ORIGIN));
     bool is_dated = false;
     for (size_t i = 0; i < json_array_size(records); i++) {
         const json_t *record = json_array_get(records, i);
@@ -328,7 +328,6 @@ static bool date_by_records(struct base_versions *bases)
         date_programme(bases, record);
         is_dated = is_dated || read_edition(record, "since") + read_edition(record, "edition") > 0;
     }
-    json_decref(records);
     return is_dated;
 }
 

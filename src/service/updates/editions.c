@@ -119,7 +119,7 @@ void editions_find_earlier(struct editions *editions, enum edition_way way,
                            const struct example *example, struct node *out[EDITIONS_MAX])
 {
     const json_t *versions = find_versions(editions, example);
-    json_t *keys = json_object();
+    json_auto_t *keys = json_object();
     for (int edition = 0; edition < EDITIONS_MAX; edition++) {
         out[edition] = NULL;
     }
@@ -135,7 +135,6 @@ void editions_find_earlier(struct editions *editions, enum edition_way way,
             }
         }
     }
-    json_decref(keys);
 }
 
 const json_t *editions_find_fitting(const struct editions *editions, int edition)

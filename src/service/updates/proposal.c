@@ -1,5 +1,6 @@
 #include "service/updates/proposal.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/privacy.h"
 #include "core/i18n/msg/setup.h"
@@ -239,8 +240,8 @@ static bool guard_privacy(const struct choosing *choosing, const json_t *after)
 static bool repair(struct choosing *choosing, const json_t *after)
 {
     const struct wording *wording = &choosing->updates->wording;
-    struct arena arena = {0};
-    json_t *edits = edits_between(wording->features, choosing->content, after);
+    SCOPED_ARENA arena = {0};
+    json_auto_t *edits = edits_between(wording->features, choosing->content, after);
     struct content_problems problems =
         edits_check(wording->features, after, edits, wording->today, wording->lang, &arena);
     struct update_object **remedies =
@@ -259,8 +260,6 @@ static bool repair(struct choosing *choosing, const json_t *after)
     is_changed = is_changed || (choosing->has_error ? spare_target(choosing, problems.all) ||
                                                           leave_out(choosing, problems.all)
                                                     : guard_privacy(choosing, after));
-    json_decref(edits);
-    arena_fini(&arena);
     return is_changed;
 }
 

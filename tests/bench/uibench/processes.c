@@ -1,4 +1,5 @@
 #include "processes.h"
+#include "base/scope.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -182,13 +183,12 @@ int processes_start_server(struct processes *all, int width, int height)
 void processes_start_program(struct processes *all, const char *command, int display)
 {
     char name[16];
-    char *line = NULL;
+    SCOPED_FREE char *line = NULL;
     snprintf(name, sizeof name, ":%d", display);
     if (setenv("DISPLAY", name, 1) != 0 || asprintf(&line, "exec %s", command) < 0) {
         processes_fail(all, "there is no memory");
     }
     all->program = spawn(all, (char *[]){"/bin/sh", "-c", line, NULL});
-    free(line);
 }
 
 static double seconds_of(struct timeval time)

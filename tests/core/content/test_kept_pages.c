@@ -5,6 +5,7 @@
 #include <pthread.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/errands.h"
 #include "core/content/catalogue/parsed_rows.h"
@@ -39,7 +40,7 @@ static void write_page(struct edited *edited, uint32_t number)
 {
     json_t *card = json_pack("{s:o, s:o}", "topic", json_sprintf("类%u", draw(edited, 5)), "note",
                              json_sprintf("注%u", draw(edited, 1000)));
-    json_t *page = json_pack("{s:o, s:o}", "id", json_sprintf("p%u", number), "card", card);
+    json_auto_t *page = json_pack("{s:o, s:o}", "id", json_sprintf("p%u", number), "card", card);
     json_object_set_new(page, "name", json_string(draw_name(edited)));
     json_object_set_new(page, "found_by", json_string(draw_name(edited)));
     json_object_set_new(page, "order", json_integer(draw(edited, 9)));
@@ -57,7 +58,6 @@ static void write_page(struct edited *edited, uint32_t number)
         json_object_set_new(page, "subjects", json_pack("[s]", "age"));
     }
     edited->texts[number] = content_object_to_row("page", page, &edited->arena);
-    json_decref(page);
 }
 
 /* The edits first add every page. Later they rewrite or remove pages, and once half of them. */
@@ -107,18 +107,16 @@ struct run {
 static bool is_draft_same(struct run *run, const struct content_row *rows, size_t n,
                           struct arena *arena)
 {
-    json_t *copy = json_object();
+    json_auto_t *copy = json_object();
     struct catalogue quick, plain;
     for (size_t i = 0; i < n; i++) {
         json_object_set_new(copy, arena_printf(arena, "%s/%s", rows[i].kind, rows[i].id),
                             parsed_rows_get(run->shared, &rows[i]));
     }
-    json_t *name = json_string("草稿");
+    json_auto_t *name = json_string("草稿");
     bool is_same = copy_set(copy, &(struct thing){"page", rows[n - 1].id, "", "name"}, name) &&
                    copy_load_known(mechanisms, copy, run->shared, 1, arena, &quick) == OK &&
                    copy_load_catalogue(mechanisms, copy, 1, arena, &plain) == OK;
-    json_decref(name);
-    json_decref(copy);
     return is_same && str_equal(describe(&quick, arena), describe(&plain, arena));
 }
 
@@ -132,7 +130,7 @@ static void *compare_edits(void *argument)
     for (int step = 0; step < EDITS && run->differences == 0; step++) {
         struct content_row rows[PAGES + 1];
         struct catalogue quick, plain;
-        struct arena scratch = {0};
+        SCOPED_ARENA scratch = {0};
         char why[200];
         size_t n = make_rows(&edited, step, rows);
         parsed_rows_trim(run->shared, n);
@@ -150,7 +148,6 @@ static void *compare_edits(void *argument)
             const struct page *old = catalogue_find_page(&first, quick.pages[0].id);
             run->shared_pages += step > 0 && old->name.zh == quick.pages[0].name.zh;
         }
-        arena_fini(&scratch);
     }
     arena_fini(&edited.arena);
     return NULL;
@@ -188,14 +185,13 @@ static void test_a_faulty_page_fails_every_time(void)
                                        {"page", "b", "{\"id\":\"b\",\"also_in\":1}"},
                                        {"page", "c", "{\"id\":\"d\"}"}};
     struct parsed_rows *shared = parsed_rows_create_lasting();
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct catalogue catalogue;
     for (size_t i = 0; i < 6; i++) {
         CHECK_INT(
             catalogue_load_known(mechanisms, &rows[i % 3], 1, NULL, shared, 1, &arena, &catalogue),
             ERR_PARSE);
     }
-    arena_fini(&arena);
     parsed_rows_destroy(shared);
 }
 

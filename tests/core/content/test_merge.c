@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/arena.h"
+#include "base/scope.h"
 #include "core/content/diff/merge.h"
 #include "support/check.h"
 
@@ -66,13 +67,12 @@ static const struct example examples[] = {
 
 static json_t *parse(const char *text)
 {
-    char *copy = xstrdup(text);
+    SCOPED_FREE char *copy = xstrdup(text);
     for (char *at = strchr(copy, '\''); at != NULL; at = strchr(at, '\'')) {
         *at = '"';
     }
     json_t *json = json_loads(copy, JSON_DECODE_ANY, NULL);
     CHECK(json != NULL);
-    free(copy);
     return json_is_null(json) ? NULL : json;
 }
 

@@ -1,6 +1,7 @@
 /* Only the hub's own link for an alarm opens that alarm. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/alarm_link.h"
 #include "core/crypto/ticket.h"
@@ -12,7 +13,7 @@ static void test_a_link_opens_its_alarm_and_no_altered_one_does(void)
 {
     static const char address[] = "https://hub.example:8443/YZ/A/";
     const struct hub_keys keys = {.sign_secret = {1}}, other = {.sign_secret = {2}};
-    struct buf link = {0};
+    SCOPED_BUF link = {0};
     char found[ALARM_LINK_ID_SIZE] = "";
     CHECK(alarm_link_put(&keys, "HTTPS://HUB.EXAMPLE:8443/YZ", alarm_id, &link));
     CHECK(str_starts(link.data, address));
@@ -30,7 +31,6 @@ static void test_a_link_opens_its_alarm_and_no_altered_one_does(void)
     }
     CHECK(alarm_link_check(&keys, reference, found)); /* now in capitals */
     CHECK_STR(found, alarm_id);
-    buf_fini(&link);
 }
 
 static void test_no_link_without_an_address_or_an_alarm(void)

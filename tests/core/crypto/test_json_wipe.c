@@ -26,9 +26,9 @@ void free_watched(void *block)
 int main(void)
 {
     json_wipe_install();
-    json_t *person = json_loads("{\"note\":\"please call 13800005678 in the morning\"}", 0, NULL);
+    json_auto_t *person =
+        json_loads("{\"note\":\"please call 13800005678 in the morning\"}", 0, NULL);
     CHECK(strstr(json_string_value(json_object_get(person, "note")), phone) != NULL);
-    json_decref(person);
     CHECK(freed > 0);
     CHECK_INT(leaked, 0);
     return check_done();

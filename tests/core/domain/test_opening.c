@@ -1,4 +1,5 @@
 /* A station's week: how it is typed and said, and the time limits that follow from it. */
+#include "base/scope.h"
 #include "core/content/catalogue/week_json.h"
 #include "core/content/catalogue/working_time.h"
 #include "core/content/diff/copy.h"
@@ -114,10 +115,9 @@ static void test_time_limits(struct arena *arena)
 
 int main(void)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     test_typing(&arena);
     test_words(&arena);
     test_time_limits(&arena);
-    arena_fini(&arena);
     return check_done();
 }

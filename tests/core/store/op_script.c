@@ -1,6 +1,7 @@
 #include "op_script.h"
 
 #include "base/log.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/store/mechanism.h"
@@ -74,7 +75,7 @@ void script_start(struct script *script)
 
 void script_start_with(struct script *script, int kiosks)
 {
-    struct buf objects = {0};
+    SCOPED_BUF objects = {0};
     memset(script, 0, sizeof *script);
     log_set_level(LOG_LEVEL_ERROR);
     for (size_t i = 0; i < sizeof content / sizeof content[0]; i++) {
@@ -82,7 +83,6 @@ void script_start_with(struct script *script, int kiosks)
         put_json(script, content[i], &objects);
     }
     world_start_with(&script->world, kiosks, objects.data);
-    buf_fini(&objects);
     hire(&script->world, "head", MEMBER_HEAD, "demo", &script->manager);
     const struct env *env = &script->world.hub.env;
     env->random(env->ctx, script->boxes, sizeof script->boxes);
@@ -119,7 +119,7 @@ bool step_is_imported(const struct step *step)
 struct verdict script_play(struct script *script, size_t i, const struct step *step)
 {
     struct test_kiosk *kiosk = &script->world.kiosks[0];
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     struct verdict verdict;
     char kiosk_id[META_VALUE_MAX];
     bool is_staff = !op_is_of_kiosks(kiosk->store, step->kind);
@@ -156,7 +156,6 @@ struct verdict script_play(struct script *script, size_t i, const struct step *s
     CHECK_INT(store_submit_as(store, step->kind, body.data, &script->ids[i],
                               step->erase_days > 0 ? &envelope : NULL, &context, &verdict),
               OK);
-    buf_fini(&body);
     world_settle(&script->world);
     if (step->kind == OP_CARE_WISH) {
         read_wish_ticket(script);

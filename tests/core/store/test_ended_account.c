@@ -2,6 +2,7 @@
  * from the records of who did what (twins.h). */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/linked_phone.h"
 #include "features/notifications/staff_phone.h"
@@ -105,12 +106,9 @@ static bool can_sign_in(struct world *world, const struct clerk *clerk)
 
 static bool can_read(struct world *world, const struct clerk *clerk, const char *ticket)
 {
-    json_t *answer = ask(world, clerk, "list", "", "");
-    char *text = json_dumps(answer, 0);
-    bool has_request = text != NULL && strstr(text, ticket) != NULL;
-    free(text);
-    json_decref(answer);
-    return has_request;
+    json_auto_t *answer = ask(world, clerk, "list", "", "");
+    SCOPED_FREE char *text = json_dumps(answer, 0);
+    return text != NULL && strstr(text, ticket) != NULL;
 }
 
 /* The comparison that follows shows that none of these has changed anything. */

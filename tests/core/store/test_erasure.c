@@ -4,6 +4,7 @@
 #include <limits.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/envelopes/erasure.h"
 #include "core/store/journal/journal.h"
@@ -172,7 +173,7 @@ static void find_copies(const char *folder, const unsigned char *mark, struct bu
     hex_encode(mark, MARK, hex);
     DIR *dir = opendir(folder);
     for (struct dirent *entry; dir != NULL && (entry = readdir(dir)) != NULL;) {
-        struct arena arena = {0};
+        SCOPED_ARENA arena = {0};
         char *data = NULL;
         size_t len = 0;
         if (entry->d_name[0] == '.') {
@@ -183,7 +184,6 @@ static void find_copies(const char *folder, const unsigned char *mark, struct bu
         if (len > 0 && (contains(data, len, mark, MARK) || contains(data, len, hex, strlen(hex)))) {
             buf_printf(found, " %s", entry->d_name);
         }
-        arena_fini(&arena);
     }
     CHECK(dir != NULL && closedir(dir) == 0);
 }
@@ -211,7 +211,7 @@ static void keep_desk_copy(struct script *script, size_t i, unsigned char mark[M
 {
     static const char personal[] = "{\"name\":\"Wang\"}";
     struct test_kiosk *kiosk = &script->world.kiosks[0];
-    struct buf found = {0};
+    SCOPED_BUF found = {0};
     size_t len = 0;
     copy_keep(kiosk->store, &kiosk->env, &script->ids[i], personal, strlen(personal));
     struct query *query = db_query(store_db(kiosk->store), "SELECT box FROM desk_copy", "");
@@ -222,7 +222,6 @@ static void keep_desk_copy(struct script *script, size_t i, unsigned char mark[M
     query_end(query);
     find_copies(script->world.folder, mark, &found);
     CHECK(len >= MARK && found.len > 0);
-    buf_fini(&found);
 }
 
 /* The last step is made `pause_days` after the others. */
@@ -230,7 +229,7 @@ static void test_erasure(const struct erasure *erasure, int pause_days)
 {
     struct script script;
     struct world *world = &script.world;
-    struct buf found = {0};
+    SCOPED_BUF found = {0};
     instant next_at = 0;
     unsigned char desk_copy[MARK] = {0};
     bool has_desk_copy = erasure->steps[erasure->watched].kind == OP_FILE;
@@ -275,7 +274,6 @@ static void test_erasure(const struct erasure *erasure, int pause_days)
     if (found.len > 0) {
         check_fail("%s: still in%s", erasure->name, found.data);
     }
-    buf_fini(&found);
     world_stop(world);
 }
 

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/fleet/trouble.h"
@@ -50,12 +51,11 @@ static off_t size_of(const struct scene *scene, const char *name)
 
 static void copy_file(const char *from, const char *to)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char *bytes = NULL;
     size_t len = 0;
     CHECK_INT(file_read(&arena, from, FILE_MAX, &bytes, &len), OK);
     CHECK_INT(file_replace(to, bytes, len, 0600), OK);
-    arena_fini(&arena);
 }
 
 /* Makes `to` hold the files of `from` and no others. */
@@ -77,7 +77,7 @@ static void copy_folder(const char *from, const char *to)
 /* Returns the offset of the bytes in the file, or -1. */
 static off_t find_bytes(const struct scene *scene, const char *name, const void *wanted, size_t n)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char *bytes = NULL;
     size_t len = 0;
     off_t found = -1;
@@ -87,7 +87,6 @@ static off_t find_bytes(const struct scene *scene, const char *name, const void 
         found = bytes[at] == *(const char *)wanted && memcmp(bytes + at, wanted, n) == 0 ? (off_t)at
                                                                                          : -1;
     }
-    arena_fini(&arena);
     return found;
 }
 
@@ -180,7 +179,7 @@ static void reset_to_earlier_release(struct scene *scene)
 static int sync_and_check(struct scene *scene, bool was_repaired)
 {
     struct world *world = &scene->world;
-    struct buf troubles = {0};
+    SCOPED_BUF troubles = {0};
     char ticket[TICKET_SIZE], shown[NUMBER_SHOWN_SIZE];
     int reported = 0;
     link_hub_start(&world->hub, world->folder, &world->clock);
@@ -203,7 +202,6 @@ static int sync_and_check(struct scene *scene, bool was_repaired)
               world_int(world->hub.store, "SELECT sum(drawn) FROM pool WHERE owner <> 'hub'"));
     CHECK_INT(find_bytes(scene, "k0.db.spare", "\"box\"", 5), -1);
     CHECK_INT(book(scene, 0, ticket), VERDICT_ACCEPTED);
-    buf_fini(&troubles);
     stop_kiosk(scene);
     link_hub_stop(&world->hub);
     scene->arrived += SENT + UNSENT - reported;

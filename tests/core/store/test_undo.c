@@ -1,5 +1,6 @@
 /* Every op that takes another back must leave the hub and the kiosk as if that other one had never
  * been made, apart from the records that its case names (twins.h). */
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/load/content.h"
 #include "core/store/revision.h"
@@ -319,7 +320,7 @@ static const char undo_nothing[] =
 /* The hub accepts an edit only of content that passes the checks of `yizhanctl load`. */
 static void load_complete_content(struct world *world)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct content_report report;
     const struct content_row *rows = NULL;
     size_t n = 0;
@@ -328,7 +329,6 @@ static void load_complete_content(struct world *world)
                            &arena, &report, &rows, &n),
               OK);
     CHECK_INT(revision_publish(world->hub.store, rows, n, NULL, &revision), OK);
-    arena_fini(&arena);
     world_settle(world);
 }
 

@@ -5,6 +5,7 @@
 
 #include <sqlite3.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "features/care/standing.h"
 #include "lib/sqlite/db.h"
@@ -201,7 +202,7 @@ static bool is_allowed(const struct state *state, const char *table, char sign, 
 
 static void add_rows(struct state *state, const char *table, const char *sql)
 {
-    struct buf line = {0};
+    SCOPED_BUF line = {0};
     sqlite3_stmt *row = NULL;
     while ((row = prepare(state, sql, &sql)) != NULL) {
         while (sqlite3_step(row) == SQLITE_ROW) {
@@ -222,7 +223,6 @@ static void add_rows(struct state *state, const char *table, const char *sql)
         }
         sqlite3_finalize(row);
     }
-    buf_fini(&line);
 }
 
 /* No table has these, because they are worked out whenever somebody asks. */
@@ -274,7 +274,7 @@ static void read_state(struct state *state, const char *sql, instant now)
 static void put_differences(const struct twins_node nodes[2], const char *name,
                             struct likeness likeness, instant now, struct buf *out)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const char *allowed = arena_printf(&arena, "%s %s", always_allowed, likeness.allowed);
     struct state *states = arena_array(&arena, 2, sizeof *states);
     for (size_t i = 0; i < 2; i++) {
@@ -299,12 +299,11 @@ static void put_differences(const struct twins_node nodes[2], const char *name,
         r += order <= 0;
         t += order >= 0;
     }
-    arena_fini(&arena);
 }
 
 static bool differ(const struct twins *twins, struct likeness likeness, FILE *report)
 {
-    struct buf lines = {0};
+    SCOPED_BUF lines = {0};
     instant now = twins->real.world.clock.wall;
     CHECK_INT(twins->twin.world.clock.wall, now);
     for (size_t n = 0; n < twins->nodes_len && (report != NULL || lines.len == 0); n++) {
@@ -314,7 +313,6 @@ static bool differ(const struct twins *twins, struct likeness likeness, FILE *re
     if (is_different && report != NULL) {
         (void)fputs(lines.data, report);
     }
-    buf_fini(&lines);
     return is_different;
 }
 

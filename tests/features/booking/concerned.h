@@ -5,17 +5,17 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "features/booking/guest.h"
 
 static inline size_t concerned_list(struct store *store, const char *station, instant now,
                                     struct concerned_row *out, size_t max)
 {
-    struct concerned_row *rows = NULL;
+    SCOPED_FREE struct concerned_row *rows = NULL;
     size_t n = guest_changed(store, station, now, &rows);
     n = guest_keep_untold(store, NULL, rows, n);
     n = n < max ? n : max;
     memcpy(out, rows, n * sizeof *rows);
-    free(rows);
     return n;
 }
 

@@ -1,6 +1,7 @@
 /* Bookings by phone, and the places that are reserved for the kiosk. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "lib/db/db.h"
 #include "service/intent/outside.h"
@@ -20,7 +21,7 @@ static const char hair[] = "hair.2026-11-25", talk[] = "talk.2026-11-25";
 
 static struct verdict by_phone(struct world *world, const char *session, int seats, char *ticket)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct intent *intent = arena_alloc(&arena, sizeof *intent);
     int64_t ops = world_int(world->hub.store, "SELECT count(*) FROM op");
     struct outside_source source = {.store = world->hub.store,
@@ -38,7 +39,6 @@ static struct verdict by_phone(struct world *world, const char *session, int sea
     memcpy(ticket, op.jot.ticket, TICKET_SIZE);
     struct verdict verdict = op.verdict;
     outside_fini(&op);
-    arena_fini(&arena);
     return verdict;
 }
 
@@ -95,7 +95,7 @@ static void test_phones_leave_the_reserved_places(void)
 static void test_fewer_reserved_places_let_a_phone_move_up(void)
 {
     struct world world;
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     struct verdict verdict;
     struct apply_context context = {.arrived_at = TEST_NOW, .by_staff = true};
     char first[TICKET_SIZE], waits[TICKET_SIZE];
@@ -117,7 +117,6 @@ static void test_fewer_reserved_places_let_a_phone_move_up(void)
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
     world_settle(&world);
     CHECK_STR(world_state(world.hub.store, waits), "booked");
-    buf_fini(&body);
     world_stop(&world);
 }
 

@@ -1,6 +1,7 @@
 /* Scans that the hub settles, the places of absentees, and which of a party came. */
 #include <stdio.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/ops/fleet.h"
 #include "core/store/records/query.h"
@@ -253,10 +254,9 @@ static void check_party(struct store *store, const char *ticket, int32_t came, i
 
 static int64_t count_unrecorded(struct scene *scene)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct unrecorded found = {0};
     (void)unrecorded_find(scene->world.hub.store, "demo", large, &arena, &found);
-    arena_fini(&arena);
     return found.came;
 }
 
@@ -317,7 +317,7 @@ static const char *list_labels(const struct party *party, struct arena *arena)
 
 static void test_answers(void)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct party party = {.seats = 2, .named = 3, .names = "Al\nBo\n"};
     CHECK_STR(list_labels(&party, &arena),
               "All are here 3; Only Al is here 1; Only Bo is here 2; ");
@@ -333,7 +333,6 @@ static void test_answers(void)
     CHECK_STR(list_labels(&party, &arena), "All are here -2; Only 1 came -1; ");
     party.seats = 1;
     CHECK_STR(list_labels(&party, &arena), "");
-    arena_fini(&arena);
 }
 
 static void test_staff_admit_a_waiting_party_from_the_start(void)

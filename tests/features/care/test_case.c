@@ -2,6 +2,7 @@
  * Without --all, each pair of an opening and a role gets one of the endings. */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "core/i18n/msg/care.h"
 #include "core/staff/envelope.h"
 #include "features/data_rights/fate.h"
@@ -345,10 +346,10 @@ static bool does_report_ring(struct play *play, int minutes)
 static void report_door(struct play *play)
 {
     struct scene *scene = &play->scene;
-    struct buf personal = {0};
+    SCOPED_BUF personal = {0};
     struct envelope envelope;
     struct verdict verdict;
-    unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = NULL;
     knock_as_warden(play);
     buf_puts(&personal, "{}");
     CHECK_INT(envelope_seal(scene->hub, &scene->stage.world.hub.env, NULL, &personal, "", &box,
@@ -362,8 +363,6 @@ static void report_door(struct play *play)
     CHECK_INT(store_submit(scene->hub, OP_WARDEN_REPORT, body, &envelope, &context, NULL, &verdict),
               OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
-    free(box);
-    buf_fini(&personal);
 }
 
 static void test_a_door_report_rings_only_while_nobody_acts(struct play *play)

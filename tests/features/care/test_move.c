@@ -3,6 +3,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "features/care/care.h"
 #include "features/care/concern.h"
@@ -39,7 +40,7 @@ struct stage {
 /* The fields are JSON with ' for ", and $ stands for the elder. */
 static json_t *parse(struct stage *s, const char *fields)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     buf_putc(&text, '{');
     for (const char *at = fields; *at != '\0'; at++) {
         if (*at == '$') {
@@ -51,7 +52,6 @@ static json_t *parse(struct stage *s, const char *fields)
     buf_putc(&text, '}');
     json_t *body = json_loads(text.data, 0, NULL);
     CHECK(body != NULL);
-    buf_fini(&text);
     return body;
 }
 
@@ -140,14 +140,13 @@ static struct op_id make_offline(struct stage *s, enum op_kind kind, const char 
     static struct intent intent;
     struct intent_answer answer;
     struct op_maker maker = maker_of(&s->world.kiosks[0]);
-    json_t *body = parse(s, TEXT(s, "%s,'by':'head'", fields));
+    json_auto_t *body = parse(s, TEXT(s, "%s,'by':'head'", fields));
     memset(&intent, 0, sizeof intent);
     intent.kind = kind;
     intent.is_signed = intent.is_whole = true;
     intent.signer = s->head.keys;
     str_copy(intent.whole.by, sizeof intent.whole.by, "head");
     json_dumpb(body, intent.whole.body, sizeof intent.whole.body - 1, JSON_COMPACT);
-    json_decref(body);
     intent_submit(&maker, &intent, &answer);
     CHECK_INT(answer.verdict.reason, REASON_AWAITING_HUB);
     return answer.op;

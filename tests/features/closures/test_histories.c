@@ -6,6 +6,7 @@
  *   test_presence_histories [SEED [COUNT]] */
 #include <inttypes.h>
 
+#include "base/scope.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/diff/copy.h"
 #include "core/i18n/msg/hall.h"
@@ -132,12 +133,11 @@ static void submit(struct history *h, enum op_kind kind, json_t *body)
 {
     struct apply_context context = {.arrived_at = h->world.clock.wall, .by_staff = true};
     struct verdict verdict;
-    char *text = json_dumps(body, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
     CHECK_INT(store_submit(h->world.hub.store, kind, text, NULL, &context, NULL, &verdict), OK);
     if (verdict.code != VERDICT_ACCEPTED) {
         check_fail("%s: %s", reason_word(verdict.reason), text);
     }
-    free(text);
     json_decref(body);
 }
 
@@ -303,7 +303,7 @@ static void enter_duty(struct history *h, int i, int day)
 /* Returns the slot from which the model holds. */
 static int publish_all(struct history *h)
 {
-    json_t *week = pick(h, 0, 2) > 0 ? draw_week(h, true, &h->model.weeks[0]) : NULL;
+    json_auto_t *week = pick(h, 0, 2) > 0 ? draw_week(h, true, &h->model.weeks[0]) : NULL;
     int now = START + pick(h, 1, 8), first = pick(h, 1, 6), end = first + pick(h, 1, 4);
     load(h, week, STORED_DUTIES);
     close_station(h, START, 3 * DAY, now);
@@ -337,7 +337,6 @@ static int publish_all(struct history *h)
         }
         enter_duty(h, i, day);
     }
-    json_decref(week);
     return compared_from;
 }
 
@@ -473,7 +472,7 @@ static void check_store(struct history *h, struct store *store, int slot)
 /* The model learns of none of these duties, because they change nothing but the name. */
 static int name_everybody(struct history *h)
 {
-    json_t *week = pick(h, 0, 3) > 0 ? draw_week(h, true, &h->model.weeks[0]) : NULL;
+    json_auto_t *week = pick(h, 0, 3) > 0 ? draw_week(h, true, &h->model.weeks[0]) : NULL;
     load(h, week, 0);
     for (int i = 0; i < 2 * LIVED_DAYS; i++) {
         int day = 1 + i / 2, staffed = day * DAY;
@@ -516,13 +515,12 @@ static int name_everybody(struct history *h)
     while (from < until) {
         h->model.is_away[from++] = true;
     }
-    json_decref(week);
     return START;
 }
 
 static void run_history(uint64_t seed, int (*publish)(struct history *h))
 {
-    struct history *h = calloc(1, sizeof *h);
+    SCOPED_FREE struct history *h = calloc(1, sizeof *h);
     rng_init(&h->rng, seed);
     world_start(&h->world, 1);
     colleagues_hire(&h->world);
@@ -545,7 +543,6 @@ static void run_history(uint64_t seed, int (*publish)(struct history *h))
     }
     world_stop(&h->world);
     arena_fini(&h->arena);
-    free(h);
 }
 
 int main(int argc, char **argv)

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/envelope.h"
 #include "core/store/envelopes/search_block.h"
@@ -66,12 +67,11 @@ static struct intent_answer correct(int kiosk, const char *ticket, const char *p
 
 static size_t count_found(const char *words)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct record_search search = {world.hub.store, &world.hub.keys,
                                    &head.member,    world.clock.wall,
                                    &arena,          {[RECORD_BOOKING] = 9, [RECORD_REQUEST] = 9}};
     struct record_results results = record_search_run(&search, words);
-    arena_fini(&arena);
     return results.of[RECORD_BOOKING].n + results.of[RECORD_REQUEST].n;
 }
 
@@ -141,12 +141,10 @@ static bool is_marked_offline(const char *ticket)
     struct desk desk = {
         .store = world.kiosks[0].store, .now = world.clock.wall, .member = head.member};
     struct access_shown shown = {0};
-    struct buf list = {0};
+    SCOPED_BUF list = {0};
     guests_put_today(&desk, "", &shown, &list);
     CHECK(strstr(list.data, ticket) != NULL);
-    bool is_marked = strstr(list.data, "lacks_contact") != NULL;
-    buf_fini(&list);
-    return is_marked;
+    return strstr(list.data, "lacks_contact") != NULL;
 }
 
 static void test_an_offline_walk_in(void)

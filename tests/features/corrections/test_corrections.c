@@ -2,6 +2,7 @@
  */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/pages/ledger.h"
 #include "core/store/body.h"
@@ -62,11 +63,9 @@ static struct ledger_page page_at(struct scene *scene, const struct clerk *clerk
 
 static bool shows(struct ledger_page page, const char *text)
 {
-    struct buf json = {0};
+    SCOPED_BUF json = {0};
     CHECK(ledger_page_put(&page, &json));
-    bool is_there = strstr(json.data, text) != NULL;
-    buf_fini(&json);
-    return is_there;
+    return strstr(json.data, text) != NULL;
 }
 
 /* At the first kiosk; it is not sent yet. */
@@ -76,10 +75,9 @@ static struct op_id press(struct scene *scene, const struct clerk *clerk,
     struct op_maker maker = maker_of(&scene->world.kiosks[0]);
     struct intent *intent = arena_alloc(&scene->arena, sizeof *intent);
     struct intent_answer answer;
-    json_t *body = json_loads(deed->body, 0, NULL);
+    json_auto_t *body = json_loads(deed->body, 0, NULL);
     json_object_set_new(body, "by", json_string(clerk->member.id));
     (void)json_dumpb(body, intent->whole.body, sizeof intent->whole.body - 1, JSON_COMPACT);
-    json_decref(body);
     intent->kind = deed->kind;
     intent->is_whole = intent->is_signed = true;
     intent->signer = clerk->keys;
@@ -133,7 +131,7 @@ static void test_hand_out(void)
 {
     struct scene scene;
     struct receipts receipts;
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     begin(&scene);
     struct store *hub = scene.world.hub.store;
     CHECK_STR(outcome(&scene, visit(&scene, 1, OP_HAND_OUT, ASKED)), "none");
@@ -150,11 +148,9 @@ static void test_hand_out(void)
     /* The signature sheet keeps the line. */
     receipts_put(&(struct ledger_asker){.store = hub, .member = &scene.li.member, .now = TEST_NOW},
                  "gloves", &text);
-    json_t *answer = json_loads(text.data, 0, NULL);
+    json_auto_t *answer = json_loads(text.data, 0, NULL);
     receipts_take(answer, &receipts);
     CHECK(receipts.lines_n == 2 && receipts.lines[0].n == 0 && receipts.lines[1].n == 1);
-    json_decref(answer);
-    buf_fini(&text);
     undo = undo_first(&scene, "corrections/hand_out", true);
     scene.world.clock.wall += (CORRECTION_DAYS + 1) * (instant)DAY_S;
     world_settle(&scene.world);

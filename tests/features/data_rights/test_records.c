@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/privacy.h"
 #include "core/store/body.h"
@@ -49,29 +50,26 @@ static int64_t count(struct story *story, const char *sql)
 static void check_copy(struct ledger_call *call, const struct rights_record *record)
 {
     struct rights_line *lines = NULL;
-    struct buf copy = {0};
+    SCOPED_BUF copy = {0};
     for (size_t i = 0, n = rights_copy_record(call, record, &lines); i < n; i++) {
         buf_printf(&copy, "%s: %s\n", lines[i].label, lines[i].text);
     }
     for (size_t i = 0; i < record->envelopes_len; i++) {
-        json_t *opened = ledger_open(call, record->envelopes[i]);
-        char *text = json_dumps(opened, JSON_COMPACT);
+        json_auto_t *opened = ledger_open(call, record->envelopes[i]);
+        SCOPED_FREE char *text = json_dumps(opened, JSON_COMPACT);
         for (const char *at = text; (at = strstr(at, "<z:")) != NULL; at++) {
             if (copy.data == NULL ||
                 strstr(copy.data, arena_strndup(call->arena, at, strlen("<z:N>"))) == NULL) {
                 check_fail("the copy of a %s lacks a part of %s", record->kind, text);
             }
         }
-        free(text);
-        json_decref(opened);
     }
-    buf_fini(&copy);
 }
 
 static void test_all_is_found_and_copied(struct story *story)
 {
     struct ledger_call call = begin_call(story, 'a');
-    json_t *seen = json_object();
+    json_auto_t *seen = json_object();
     for (int is_resident = 0; is_resident <= 1; is_resident++) {
         struct rights_found found = find(story, 'a', is_resident);
         for (const struct rights_record *one = found.records; one < found.records + found.n;
@@ -86,7 +84,6 @@ static void test_all_is_found_and_copied(struct story *story)
     }
     CHECK(json_object_size(seen) > 20);
     CHECK_INT((int64_t)json_object_size(seen), count(story, "SELECT count(*)" KEPT));
-    json_decref(seen);
 }
 
 static void test_a_name_lists_its_residents(struct story *story)
@@ -114,7 +111,7 @@ static void test_other_stations(struct story *story)
 /* Chooses all records, or only those that can be erased. */
 static enum status erase(struct story *story, struct rights_found found, bool is_all)
 {
-    struct buf plan = {0};
+    SCOPED_BUF plan = {0};
     struct rights_erased erased;
     for (size_t i = 0; i < found.n; i++) {
         found.records[i].is_chosen = is_all || !rights_fate_holds(found.records[i].fate);
@@ -122,7 +119,6 @@ static enum status erase(struct story *story, struct rights_found found, bool is
     rights_put_plan(&found, &plan);
     enum status status = rights_erase(story->data.store, "h", "demo", plan.data, &erased);
     CHECK_INT((int64_t)erased.unended, 0);
-    buf_fini(&plan);
     return status;
 }
 

@@ -1,4 +1,5 @@
 /* An erasure on request reaches the kiosk, and outlasts a restore. */
+#include "base/scope.h"
 #include "core/store/journal/journal.h"
 #include "features/data_rights/erase.h"
 #include "lib/db/db.h"
@@ -36,8 +37,8 @@ static void write_journal(const struct scene *scene)
 static void erase(struct scene *scene)
 {
     struct store *store = scene->world.hub.store;
-    struct arena arena = {0};
-    struct buf plan = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF plan = {0};
     struct rights_found found;
     struct rights_erased erased;
     struct ledger_call call = {.store = store,
@@ -56,8 +57,6 @@ static void erase(struct scene *scene)
     CHECK_INT(store_commit(store), OK);
     CHECK_INT(world_int(store, BOXES), 1);
     CHECK_INT(world_int(scene->world.kiosks[0].store, BOXES), 2);
-    buf_fini(&plan);
-    arena_fini(&arena);
 }
 
 static void restore(struct scene *scene, bool has_gap)

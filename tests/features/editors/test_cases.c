@@ -1,6 +1,7 @@
 /* What two editors read and get when their edits meet. */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "features/objects/office.h"
 #include "features/studio/state.h"
@@ -176,9 +177,8 @@ static const char *dump_season(struct office *office)
 {
     json_t *copy = station_content(&office->world, AT_HUB, "demo"),
            *all = copy_list(copy, "season");
-    char *text = json_dumps(all, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(all, JSON_COMPACT);
     const char *kept = arena_strdup(&office->arena, text);
-    free(text);
     json_decref(all);
     json_decref(copy);
     return kept;

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/edit.h"
 #include "features/objects/office.h"
@@ -143,13 +144,12 @@ static void write_word(json_t *copy, int slot, int number, char english)
 static void send_edits(struct history *h, const struct entry *one, json_t *before, json_t *after)
 {
     json_t *edits = edits_between(mechanisms, before, after);
-    char *text = json_dumps(edits, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(edits, JSON_COMPACT);
     const char *members = arena_printf(&h->office.arena,
                                        "\"station\":\"demo\",\"starts_at\":%" PRId64
                                        ",\"ends_at\":%" PRId64 ",\"edits\":%s",
                                        one->starts_at, one->ends_at, text);
     CHECK(editor_send(one->author, OP_EDIT, members).code != VERDICT_REFUSED);
-    free(text);
     json_decref(json_pack("[ooo]", edits, before, after));
 }
 
@@ -194,11 +194,10 @@ static void publish(struct history *h, struct editor *author)
                                   "station", "demo", "kind", "news", "title", "明天停水", "from",
                                   "2026-11-01", "until", "2027-02-01"));
     send_edits(h, one, before, after);
-    json_t *seen = station_content(world, author->at, "demo");
+    json_auto_t *seen = station_content(world, author->at, "demo");
     for (int s = 0; first == 0 && s < FACE_SLOTS; s++) {
         CHECK(!one->sets[s] || read_word(seen, s, "zh") == number);
     }
-    json_decref(seen);
     if (is_head) {
         arrive(h, number);
     }
@@ -275,7 +274,7 @@ static void pass_day(struct history *h)
 static void compare(struct history *h, const enum stage *earlier)
 {
     struct store *hub = h->office.world.hub.store;
-    json_t *copy = station_content(&h->office.world, AT_HUB, "demo");
+    json_auto_t *copy = station_content(&h->office.world, AT_HUB, "demo");
     for (int s = 0; s < SLOTS; s++) {
         CHECK_INT(read_word(copy, s, "zh"), shown(h, s));
         CHECK_INT(read_word(copy, s, "en"), shown(h, s));
@@ -302,7 +301,6 @@ static void compare(struct history *h, const enum stage *earlier)
             h->reports += one->is_reported;
         }
     }
-    json_decref(copy);
 }
 
 #define TILE(id) "{'id':'" id "','icon':'doc','target':'requests'}"

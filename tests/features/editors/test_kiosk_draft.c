@@ -37,8 +37,8 @@ static void touch(const struct editor *at, const char *path, const char *id, jso
 
 static void test_only_the_review_publishes(struct editor *kiosk, struct arena *arena)
 {
-    json_t *tried = json_object();
-    json_t *paths = json_pack("[s s s]", "tiles/menu/resident", "home", "group/menu/resident");
+    json_auto_t *tried = json_object();
+    json_auto_t *paths = json_pack("[s s s]", "tiles/menu/resident", "home", "group/menu/resident");
     for (size_t p = 0; p < json_array_size(paths) && json_object_size(tried) < TOUCHES_MOST; p++) {
         struct studio_page page =
             studio_page(kiosk->studio, json_string_value(json_array_get(paths, p)), LANG_ZH, arena);
@@ -49,26 +49,21 @@ static void test_only_the_review_publishes(struct editor *kiosk, struct arena *a
         }
     }
     CHECK(json_object_get(tried, "review publish") != NULL && json_object_size(tried) > 50);
-    json_decref(paths);
-    json_decref(tried);
 }
 
 static void test_the_review_lists_what_goes_out(struct office *office, struct editor *kiosk)
 {
-    json_t *before = station_content(&office->world, AT_HUB, "demo");
+    json_auto_t *before = station_content(&office->world, AT_HUB, "demo");
     editor_do(kiosk, "@review");
     CHECK(editor_reads(kiosk, "屏上改的") && editor_reads(kiosk, "屏上的公告"));
     CHECK(!editor_reads(kiosk, "网页"));
     editor_do(kiosk, "publish");
     station_settle(&office->world);
-    json_t *after = station_content(&office->world, AT_HUB, "demo");
-    json_t *edits = edits_between(store_mechanisms(office->world.hub.store), before, after);
+    json_auto_t *after = station_content(&office->world, AT_HUB, "demo");
+    json_auto_t *edits = edits_between(store_mechanisms(office->world.hub.store), before, after);
     CHECK_INT(json_array_size(edits), 2);
     CHECK_STR(station_name(&office->world, AT_HUB, "demo", "report"), "屏上改的");
     CHECK_STR(station_name(&office->world, AT_HUB, "demo", "rooms"), "共享空间");
-    json_decref(edits);
-    json_decref(after);
-    json_decref(before);
 }
 
 static void test_the_web_drafts_have_stayed(struct office *office, const struct clerk *clerk)

@@ -63,10 +63,8 @@ static json_t *change(const struct list *list, const json_t *base, enum action a
 
 static bool apply(json_t *copy, const json_t *edits)
 {
-    json_t *clashes = edits_merge(copy, edits);
-    bool fits = json_array_size(clashes) == 0;
-    json_decref(clashes);
-    return fits;
+    json_auto_t *clashes = edits_merge(copy, edits);
+    return json_array_size(clashes) == 0;
 }
 
 static void check_sizes(const struct list *list, const json_t *copy)

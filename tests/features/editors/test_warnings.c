@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/content_checks.h"
 #include "core/i18n/msg/editor.h"
@@ -210,14 +211,13 @@ static bool set_object(struct scene *scene, const char *text)
     const json_t *was = copy_holder(studio->copy, &thing);
     if (!objects_may_edit(studio, change.kind)) {
         json_t *after = json_copy(studio->copy);
-        json_t *object = was != NULL ? json_deep_copy(was)
-                                     : json_pack("{ss ss}", "id", thing.id, "station", "demo");
+        json_auto_t *object = was != NULL ? json_deep_copy(was)
+                                          : json_pack("{ss ss}", "id", thing.id, "station", "demo");
         set_members(scene, object, text);
         (void)copy_set(after, &thing, object);
-        json_decref(object);
         return studio_step(studio, after, STEP_STRICT, LANG_ZH);
     }
-    json_t *object = was != NULL ? objects_get(studio, change.kind, thing.id) : json_object();
+    json_auto_t *object = was != NULL ? objects_get(studio, change.kind, thing.id) : json_object();
     set_members(scene, object, text);
     change.id = was != NULL ? thing.id : NULL;
     change.object = object;
@@ -225,7 +225,6 @@ static bool set_object(struct scene *scene, const char *text)
     for (size_t i = 0; i < result.n; i++) {
         buf_printf(&scene->warnings, "%s\n", result.problems[i].text);
     }
-    json_decref(object);
     return result.is_step;
 }
 
@@ -336,7 +335,7 @@ enum { PAGES_MAX = 10 };
 
 static bool sees(struct scene *scene, const char *text)
 {
-    struct buf shown = {0};
+    SCOPED_BUF shown = {0};
     int page = 0;
     do {
         dump_page(NULL, app_frame(&scene->world.app), &shown);
@@ -344,9 +343,7 @@ static bool sees(struct scene *scene, const char *text)
     while (--page > 0) {
         CHECK(turn(&scene->world, "#nav.previous"));
     }
-    bool does = strstr(shown.data, text) != NULL;
-    buf_fini(&shown);
-    return does;
+    return strstr(shown.data, text) != NULL;
 }
 
 static bool lacks(struct scene *scene, const char *text)
@@ -400,7 +397,7 @@ static bool take_step(struct scene *scene, const char *step)
 
 static void check_row(const struct claim *row)
 {
-    struct scene *scene = xalloc(sizeof *scene);
+    SCOPED_FREE struct scene *scene = xalloc(sizeof *scene);
     *scene = (struct scene){.row = row};
     world_open(&scene->world, "tests/support/station", &world_measure, 1080, 1920);
     world_hire(&scene->world, "li", "李姐", MEMBER_HEAD);
@@ -419,7 +416,6 @@ static void check_row(const struct claim *row)
     buf_fini(&scene->warnings);
     arena_fini(&scene->arena);
     world_close(&scene->world);
-    free(scene);
 }
 
 int main(void)

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/load/content.h"
 #include "core/domain/number.h"
@@ -55,19 +56,16 @@ static struct verdict submit(struct store *store, instant now, enum op_kind kind
 
 static bool publish(struct scene *scene, json_t *objects)
 {
-    json_t *body =
+    json_auto_t *body =
         json_pack("{sI sO}", "revision", (json_int_t)++scene->revision, "objects", objects);
-    char *text = json_dumps(body, JSON_COMPACT);
-    bool is_accepted = submit(HUB(scene), NOW(scene), OP_PUBLISH, text).code == VERDICT_ACCEPTED;
-    free(text);
-    json_decref(body);
-    return is_accepted;
+    SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
+    return submit(HUB(scene), NOW(scene), OP_PUBLISH, text).code == VERDICT_ACCEPTED;
 }
 
 /* The forms that the cases use, as that release has them. */
 static void add_release(struct scene *scene, const char *dir)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct content_report report;
     const struct content_row *rows = NULL;
     size_t n = 0;
@@ -81,7 +79,6 @@ static void add_release(struct scene *scene, const char *dir)
                                                             json_loads(row->json, 0, NULL)));
         }
     }
-    arena_fini(&arena);
 }
 
 /* Before release 110ee341 the example had no quicker urgency for somebody who is trapped. A station
@@ -279,10 +276,10 @@ static bool by_building_head(struct scene *scene)
 {
     const json_t *urgencies = json_object_get(find_request(scene->objects, "jot"), "urgencies");
     char body[300];
-    struct buf personal = {0};
+    SCOPED_BUF personal = {0};
     struct envelope envelope;
     struct verdict verdict;
-    unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = NULL;
     struct apply_context context = {.arrived_at = NOW(scene), .by_staff = true, .member = "warden"};
     if (urgencies == NULL) {
         return false;
@@ -299,8 +296,6 @@ static bool by_building_head(struct scene *scene)
     CHECK_INT(store_submit(HUB(scene), OP_WARDEN_REPORT, body, &envelope, &context, NULL, &verdict),
               OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
-    free(box);
-    buf_fini(&personal);
     scene->kind = "jot";
     return read_first(HUB(scene), "SELECT ticket FROM request ORDER BY op DESC", scene->ticket,
                       TICKET_SIZE);
@@ -431,13 +426,12 @@ static bool make_confidential(struct scene *scene)
 static bool pass_to_partner(struct scene *scene)
 {
     char members[100];
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct job job = {.id = ""};
     bool is_passed = say(scene, OP_JOB_PASS, scene->lead,
                          ",\"by\":\"head\",\"party\":\"pumps\",\"name\":\"Pumps\"") &&
                      job_find_current(HUB(scene), scene->lead, &arena, &job);
     snprintf(members, sizeof members, ",\"op\":\"%s\"", job.id);
-    arena_fini(&arena);
     return is_passed && say(scene, OP_JOB_ACCEPT, scene->lead, members) &&
            say(scene, OP_JOB_FINISH, scene->lead, members);
 }
@@ -505,10 +499,9 @@ static bool try_to_erase(struct scene *scene)
 /* `changes` is JSON whose members replace those of the request's kind. */
 static bool change_kind(struct scene *scene, const char *changes)
 {
-    json_t *objects = json_deep_copy(scene->objects);
+    json_auto_t *objects = json_deep_copy(scene->objects);
     json_object_update_new(find_request(objects, scene->kind), json_loads(changes, 0, NULL));
     bool is_published = publish(scene, objects);
-    json_decref(objects);
     scene->is_content_changed = true;
     return is_published;
 }

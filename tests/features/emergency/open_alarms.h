@@ -2,19 +2,19 @@
 #define TESTS_FEATURES_EMERGENCY_OPEN_ALARMS_H
 
 #include "base/arena.h"
+#include "base/scope.h"
 #include "features/emergency/alarm.h"
 
 /* Copies the station's newest open alarms, at most `max`, and returns how many it copied. */
 static inline size_t open_alarms_copy(struct store *store, const char *station, struct alarm *out,
                                       size_t max)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct alarm *all = NULL;
     size_t n = alarm_list_all(store, station, 0, &arena, &all), copied = 0;
     for (; copied < n && copied < max; copied++) {
         out[copied] = all[copied];
     }
-    arena_fini(&arena);
     return copied;
 }
 

@@ -1,5 +1,6 @@
 /* Every way to report a danger to life, crossed with every move that can follow, is held to the
  * rules of an SOS. The SOS is the first way, so the rules are those that it really has. */
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/inferred.h"
 #include "core/migrations/migrations.h"
@@ -70,11 +71,9 @@ static bool is_in_state(const struct scene *scene, const char *state)
 
 static bool does_request_tell(struct scene *scene)
 {
-    struct buf json = {0};
-    bool tells = matter_put(HUB(scene), &scene->stage.head.member, scene->lead, &json) &&
-                 strstr(json.data, "\"danger\":") != NULL;
-    buf_fini(&json);
-    return tells;
+    SCOPED_BUF json = {0};
+    return matter_put(HUB(scene), &scene->stage.head.member, scene->lead, &json) &&
+           strstr(json.data, "\"danger\":") != NULL;
 }
 
 static void hold_report(struct play *play)
@@ -99,10 +98,9 @@ static void hold_report(struct play *play)
         char name[MEMBER_NAME_SIZE];
         HOLD(play, !is_of_warden || (alarm_names_find(HUB(scene), "warden", name) &&
                                      alarm_names_find(KIOSK(scene), "warden", name)));
-        struct buf sent = {0};
+        SCOPED_BUF sent = {0};
         alarm_names_put(HUB(scene), &alarm, "neighbour", &sent);
         HOLD(play, !is_of_warden || strstr(sent.data, "\"warden\":\"楼栋长或志愿者\"") != NULL);
-        buf_fini(&sent);
     }
     HOLD(play, count(scene, "call ") > 0);
     HOLD(play, count(scene, "robot ") == 1);
@@ -280,7 +278,7 @@ static void merge(struct scene *scene, const char *ticket, const char *lead)
 static void answer(struct scene *scene, enum op_kind kind, const char *ticket, const char *by)
 {
     char body[200];
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct alarm *alarms = NULL;
     struct verdict verdict;
     struct apply_context context = {.arrived_at = scene->stage.world.clock.wall, .by_staff = true};
@@ -290,7 +288,6 @@ static void answer(struct scene *scene, enum op_kind kind, const char *ticket, c
         CHECK_INT(store_submit(HUB(scene), kind, body, NULL, &context, NULL, &verdict), OK);
         CHECK_INT(verdict.code, VERDICT_ACCEPTED);
     }
-    arena_fini(&arena);
     stage_sync(&scene->stage);
 }
 
@@ -409,7 +406,7 @@ static void test_a_promise_at_night_calls_staff(const char *content)
     CHECK(count(&scene, "call ") > 0);
     CHECK_INT(world_int(HUB(&scene), "SELECT count(*) FROM alarm"), 0);
     const struct assumption *one = NULL;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     bool has_flood = false;
     for (one = assumed_list(store_catalogue(HUB(&scene)), "demo", LANG_EN, &arena); one != NULL;
          one = one->next) {
@@ -421,7 +418,6 @@ static void test_a_promise_at_night_calls_staff(const char *content)
                     strstr(content, "/bcb53ca8/") != NULL ||
                     strstr(content, "/e2723c1e/") != NULL || strstr(content, "/eb97a5e2/") != NULL;
     CHECK(has_flood == !has_keys);
-    arena_fini(&arena);
     scene_stop(&scene);
 }
 
@@ -439,11 +435,10 @@ static void test_danger_is_inferred(void)
                 {10, "10 分钟内到场", "danger_to_life", false, false},
                 {600, "-", "danger_to_life", true, true}};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        json_t *urgency =
+        json_auto_t *urgency =
             json_pack("{s{sssi} s{ss} sb}", "within", "unit", "minutes", "n", rows[i].minutes,
                       "promise", "zh", rows[i].promise, rows[i].key, rows[i].value);
         CHECK_INT(inferred_is_danger(urgency), rows[i].is_danger);
-        json_decref(urgency);
     }
 }
 
@@ -474,14 +469,13 @@ static void test_fire_is_inferred(void)
                 {"水浸", "e1", "报警", 1, true},
                 {"烟感", "smoke", "烟感报警", 0, false}};
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-        json_t *type = json_pack("{ss s{ss}}", "id", "t1", "name", "zh", rows[i].type);
-        json_t *event = json_pack("{ss s{ss} so*}", "id", rows[i].id, "name", "zh", rows[i].name,
-                                  "fire", rows[i].key >= 0 ? json_boolean(rows[i].key) : NULL);
+        json_auto_t *type = json_pack("{ss s{ss}}", "id", "t1", "name", "zh", rows[i].type);
+        json_auto_t *event =
+            json_pack("{ss s{ss} so*}", "id", rows[i].id, "name", "zh", rows[i].name, "fire",
+                      rows[i].key >= 0 ? json_boolean(rows[i].key) : NULL);
         if (sensor_event_is_fire(type, event) != rows[i].is_fire) {
             check_fail("row %zu of the fires is wrong", i);
         }
-        json_decref(type);
-        json_decref(event);
     }
 }
 

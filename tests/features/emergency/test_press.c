@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/emergency/press.h"
@@ -40,7 +41,7 @@ static struct id make(struct scene *s, struct test_kiosk *kiosk, const struct cl
                       enum op_kind kind, const char *body)
 {
     struct op_maker maker = maker_of(kiosk);
-    struct intent *intent = xalloc(sizeof *intent);
+    SCOPED_FREE struct intent *intent = xalloc(sizeof *intent);
     struct intent_answer answer;
     struct id id;
     s->world.clock.wall++;
@@ -55,7 +56,6 @@ static struct id make(struct scene *s, struct test_kiosk *kiosk, const struct cl
     intent_submit(&maker, intent, &answer);
     CHECK_INT(answer.status, OK);
     CHECK_INT(answer.verdict.code, VERDICT_ACCEPTED);
-    free(intent);
     hex_encode(answer.op.bytes, sizeof answer.op.bytes, id.text);
     return id;
 }
@@ -274,14 +274,12 @@ static void note_answer(struct history *h, struct id alarm)
 /* Picks an open alarm that this node knows. */
 static bool pick_open(struct history *h, struct store *store, bool must_ring, struct id *out)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct alarm *open = NULL;
     size_t n = alarm_list_all(store, "demo", 0, &arena, &open);
     const struct alarm *one = n > 0 ? &open[rng_range(&h->rng, 0, (int64_t)n - 1)] : NULL;
-    bool is_found = one != NULL && (!must_ring || one->taken_at == 0) &&
-                    str_copy(out->text, sizeof out->text, one->id);
-    arena_fini(&arena);
-    return is_found;
+    return one != NULL && (!must_ring || one->taken_at == 0) &&
+           str_copy(out->text, sizeof out->text, one->id);
 }
 
 static void call_any_off(struct history *h)

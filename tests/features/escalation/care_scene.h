@@ -6,6 +6,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/pages/ledger.h"
 #include "features/care/concern.h"
@@ -143,15 +144,12 @@ static inline struct ledger_page open_page(struct scene *scene, const struct cle
 static inline struct ledger_page read_reminders(struct scene *scene, const struct member *member)
 {
     struct ledger_asker asker = ask_as(scene, member);
-    struct buf out = {0};
+    SCOPED_BUF out = {0};
     buf_puts(&out, "{\"matters\":null");
     ledger_put_reminders(&asker, "next", &out);
     buf_putc(&out, '}');
-    json_t *answer = json_loads(out.data, 0, NULL);
-    struct ledger_page page = ledger_page_take(json_object_get(answer, "reminders"), &scene->arena);
-    json_decref(answer);
-    buf_fini(&out);
-    return page;
+    json_auto_t *answer = json_loads(out.data, 0, NULL);
+    return ledger_page_take(json_object_get(answer, "reminders"), &scene->arena);
 }
 
 static inline bool is_reminded(struct scene *scene, const struct clerk *clerk, const char *id)
@@ -162,10 +160,8 @@ static inline bool is_reminded(struct scene *scene, const struct clerk *clerk, c
 
 static inline bool says(struct ledger_page page, const char *text)
 {
-    struct buf out = {0};
-    bool has = ledger_page_put(&page, &out) && strstr(out.data, text) != NULL;
-    buf_fini(&out);
-    return has;
+    SCOPED_BUF out = {0};
+    return ledger_page_put(&page, &out) && strstr(out.data, text) != NULL;
 }
 
 /* The kiosk signs and sends what the hub's page offers. */

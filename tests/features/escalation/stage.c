@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/member.h"
 #include "features/notifications/notification.h"
@@ -66,7 +67,7 @@ static void use_double_quotes(char *text)
 static void hire_named(struct stage *stage, const char *id, const char *name, enum member_role role,
                        struct clerk *out)
 {
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     struct verdict verdict;
     struct apply_context context = {.arrived_at = stage->world.clock.wall, .by_staff = true};
     hire_alone(&stage->world, id, role, "demo", out);
@@ -76,7 +77,6 @@ static void hire_named(struct stage *stage, const char *id, const char *name, en
     CHECK_INT(
         store_submit(stage->world.hub.store, OP_MEMBER, body.data, NULL, &context, NULL, &verdict),
         OK);
-    buf_fini(&body);
 }
 
 void stage_start(struct stage *stage, const char *settings)
@@ -86,7 +86,7 @@ void stage_start(struct stage *stage, const char *settings)
 
 void stage_start_with(struct stage *stage, const char *settings, const char *more)
 {
-    struct buf objects = {0};
+    SCOPED_BUF objects = {0};
     *stage = (struct stage){.failing = NULL};
     buf_puts(&objects, content);
     buf_puts(&objects, strstr(more, "['care','c',") == NULL ? care : "");
@@ -96,7 +96,6 @@ void stage_start_with(struct stage *stage, const char *settings, const char *mor
     }
     use_double_quotes(objects.data);
     world_start_with(&stage->world, 1, objects.data);
-    buf_fini(&objects);
     hire_named(stage, "head", "Boss", MEMBER_HEAD, &stage->head);
     hire_named(stage, "liu", "Liu", MEMBER_OFFICER, &stage->liu);
     world_settle(&stage->world);
@@ -197,7 +196,7 @@ static void send_due(struct stage *stage)
     struct world *world = &stage->world;
     size_t n = 1;
     for (int i = 0; i < CLAIMS_MAX && n > 0; i++) {
-        struct arena arena = {0};
+        SCOPED_ARENA arena = {0};
         struct delivery out[DELIVERIES_MAX];
         world_hub_time(world);
         n = notification_claim(world->hub.store, &world->hub.keys, &arena, world->clock.wall, out,
@@ -205,7 +204,6 @@ static void send_due(struct stage *stage)
         for (size_t k = 0; k < n; k++) {
             deliver(stage, &out[k]);
         }
-        arena_fini(&arena);
     }
 }
 

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/presence.h"
 #include "core/staff/member.h"
@@ -98,7 +99,7 @@ static const char named[] =
 
 static void write_account(struct world *world, struct clerk *clerk, const char *grids)
 {
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     struct verdict verdict;
     struct apply_context context = {.arrived_at = world->clock.wall, .by_staff = true};
     str_copy(clerk->member.name, sizeof clerk->member.name, "刘桂芳");
@@ -106,7 +107,6 @@ static void write_account(struct world *world, struct clerk *clerk, const char *
     member_put_body(&clerk->member, &body);
     CHECK_INT(store_submit(world->hub.store, OP_MEMBER, body.data, NULL, &context, NULL, &verdict),
               OK);
-    buf_fini(&body);
     world_settle(world);
 }
 
@@ -148,7 +148,7 @@ static void test_the_station_takes_her_place(void)
         "/content/page/edit/p?station=demo ";
     struct world world;
     struct clerk liu, successor;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char *content = arena_strdup(&arena, named);
     for (char *at = strchr(content, '\''); at != NULL; at = strchr(at, '\'')) {
         *at = '"';
@@ -176,7 +176,6 @@ static void test_the_station_takes_her_place(void)
     expect_content(&world, true);
     CHECK(mentions_list_departed(&search) == NULL);
     world_stop(&world);
-    arena_fini(&arena);
 }
 
 /* ---- a hub without a channel ---- */

@@ -5,6 +5,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/revision.h"
 #include "features/care/standing.h"
@@ -30,7 +31,7 @@ static void start(struct scene *scene)
 static enum status load(struct scene *scene, const char *from, const char *to)
 {
     struct store *hub = scene->stage.world.hub.store;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct content_row *rows = NULL;
     size_t n = store_content(hub, "", &arena, &rows), kept = 0;
     for (size_t i = 0; i < n; i++) {
@@ -48,7 +49,6 @@ static enum status load(struct scene *scene, const char *from, const char *to)
     }
     int64_t revision = 0;
     enum status status = revision_publish(hub, rows, kept, NULL, &revision);
-    arena_fini(&arena);
     stage_sync(&scene->stage);
     return status;
 }
@@ -79,7 +79,7 @@ static void see_her(struct scene *scene)
 static void test_an_unanswered_call_outlasts_its_kind(void)
 {
     struct scene scene;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct verdict verdict;
     start(&scene);
     stage_enter_care(&scene.stage, scene.person, "call", "unanswered");
@@ -96,7 +96,6 @@ static void test_an_unanswered_call_outlasts_its_kind(void)
     expect_open(&scene, CARE_NO_REPLY);
     see_her(&scene);
     CHECK_INT(load(&scene, NULL, NULL), OK);
-    arena_fini(&arena);
     stage_stop(&scene.stage);
 }
 
@@ -143,12 +142,12 @@ static struct verdict submit(struct scene *scene, enum op_kind kind, const char 
 static enum reason publish(struct scene *scene, const char *from, const char *to, instant starts_at,
                            struct op_id *op)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct query *query = db_query(store_db(scene->stage.world.hub.store),
                                    "SELECT id, body FROM content WHERE kind = 'care'", "");
     CHECK(query_next(query));
-    json_t *care = json_loads(query_text(query, 1), 0, NULL);
-    char *was = json_dumps(json_object_get(care, "kinds"), JSON_COMPACT);
+    json_auto_t *care = json_loads(query_text(query, 1), 0, NULL);
+    SCOPED_FREE char *was = json_dumps(json_object_get(care, "kinds"), JSON_COMPACT);
     const char *at = strstr(was, from);
     const char *body = arena_printf(
         &arena,
@@ -157,11 +156,7 @@ static enum reason publish(struct scene *scene, const char *from, const char *to
         (long long)starts_at, query_text(query, 0), was, (int)(at - was), was, to,
         at + strlen(from));
     query_end(query);
-    enum reason reason = submit(scene, OP_EDIT, body, op).reason;
-    free(was);
-    json_decref(care);
-    arena_fini(&arena);
-    return reason;
+    return submit(scene, OP_EDIT, body, op).reason;
 }
 
 static bool has_kind(struct scene *scene, const char *id)

@@ -5,6 +5,7 @@
  * day 1, and an absence that it records lasts until day 11. */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "core/pages/form.h"
 #include "features/care/round.h"
 #include "features/escalation/care_scene.h"
@@ -395,7 +396,7 @@ static void begin(struct trial *trial)
 
 static void try_all(enum role role, enum way_in way_in)
 {
-    struct trial *trial = xalloc(sizeof *trial);
+    SCOPED_FREE struct trial *trial = xalloc(sizeof *trial);
     struct stage *stage = &trial->scene.stage;
     trial->role = role;
     trial->way_in = way_in;
@@ -417,7 +418,6 @@ static void try_all(enum role role, enum way_in way_in)
     }
     pass_weeks(trial);
     stop(&trial->scene);
-    free(trial);
 }
 
 /* A greeter's task exists only at the hub, and a building rep has only her phone. */

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/requests.h"
 #include "core/pages/ledger.h"
@@ -75,7 +76,7 @@ static void press_on(struct stage *stage, const struct clerk *by, const char *pa
                      const char *label)
 {
     static struct ledger_place place;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct ledger_asker asker = {stage->world.kiosks[0].store, NULL, &by->member,
                                  stage->world.clock.wall, LANG_EN};
     char made[ALARM_ID_SIZE] = "";
@@ -89,7 +90,6 @@ static void press_on(struct stage *stage, const struct clerk *by, const char *pa
         }
     }
     CHECK(made[0] != '\0');
-    arena_fini(&arena);
     stage_sync(stage);
 }
 
@@ -102,16 +102,13 @@ static void press(struct stage *stage, const struct clerk *by, const char *id, c
 
 static bool page_says(struct stage *stage, const char *id, enum msg note)
 {
-    struct arena arena = {0};
-    struct buf json = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF json = {0};
     struct ledger_asker asker = {stage->world.hub.store, &stage->world.hub.keys, &stage->liu.member,
                                  stage->world.clock.wall, LANG_EN};
     struct ledger_page page =
         steps_walk(&asker, arena_printf(&arena, "alarm/one/%s", id), NULL, &arena);
-    bool has = ledger_page_put(&page, &json) && strstr(json.data, text_get(LANG_EN, note)) != NULL;
-    buf_fini(&json);
-    arena_fini(&arena);
-    return has;
+    return ledger_page_put(&page, &json) && strstr(json.data, text_get(LANG_EN, note)) != NULL;
 }
 
 static void expect_question(struct stage *stage)
@@ -443,12 +440,11 @@ static void test_she_is_away_until_tomorrow(void)
     char person[PERSON_ID_SIZE], path[3 * PERSON_ID_SIZE];
     start_at_door(&stage, person);
     snprintf(path, sizeof path, "care/enter/%s/visit/0/0/away", person);
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct ledger_asker asker = {stage.world.kiosks[0].store, NULL, &stage.liu.member,
                                  stage.world.clock.wall, LANG_EN};
     struct ledger_page form = steps_walk(&asker, path, STEPS("back.1"), &arena);
     press_on(&stage, &stage.liu, form.path, ledger_page_part(&form, "care.save")->label);
-    arena_fini(&arena);
     CHECK_SENT(&stage, "robot care.closed, " TEXT(HEAD_MOBILE) ", " TEXT(LIU_MOBILE));
     stage_leap(&stage, 2, 11);
     CHECK_SENT(&stage, "robot bundle, " TEXT(LIU_MOBILE));
@@ -460,7 +456,7 @@ static void test_she_is_away_until_tomorrow(void)
 static void test_a_mistake_is_no_all_clear(void)
 {
     struct stage stage;
-    struct arena arena = {};
+    SCOPED_ARENA arena = {};
     char person[PERSON_ID_SIZE], undo[ALARM_ID_SIZE];
     start(&stage);
     stage_add_resident(&stage, person);
@@ -476,7 +472,6 @@ static void test_a_mistake_is_no_all_clear(void)
     stage_make(&stage, &stage.liu, OP_CARE_UNDO, body, undo);
     stage_sync(&stage);
     CHECK(stage_has_said(&stage, "state=记错了待联系"));
-    arena_fini(&arena);
     stage_stop(&stage);
 }
 

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/pages/ledger.h"
@@ -469,16 +470,13 @@ static void test_the_rounds_end_after_a_day(void)
 static bool page_shows(struct stage *stage, struct store *store, const char *id, const char *text)
 {
     static struct ledger_place place;
-    struct arena arena = {0};
-    struct buf out = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF out = {0};
     struct ledger_asker asker = {store, is_hub(store) ? &stage->world.hub.keys : NULL,
                                  &stage->liu.member, stage->world.clock.wall, LANG_EN};
     snprintf(place.path, sizeof place.path, "alarm/one/%s", id);
     struct ledger_page page = ledger_make(&asker, &place, &arena);
-    bool has = ledger_page_put(&page, &out) && strstr(out.data, text) != NULL;
-    buf_fini(&out);
-    arena_fini(&arena);
-    return has;
+    return ledger_page_put(&page, &out) && strstr(out.data, text) != NULL;
 }
 
 static void test_the_page_says_who_was_told(void)

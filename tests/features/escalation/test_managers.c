@@ -3,6 +3,7 @@
  * also hear of a job that comes back after its responsible member has left. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "features/escalation/stage.h"
 #include "features/jobs/job.h"
 #include "support/check.h"
@@ -34,14 +35,13 @@ static void hire_manager(struct stage *stage, const char *id, const char *statio
 /* Each of these numbers got a call and a text, and nobody else got anything. */
 static void expect_called(struct stage *stage, const char *first, const char *second)
 {
-    struct buf routes = {0};
+    SCOPED_BUF routes = {0};
     if (second != NULL) {
         buf_printf(&routes, "call %s, call %s, text %s, text %s", first, second, first, second);
     } else {
         buf_printf(&routes, "call %s, text %s", first, first);
     }
     CHECK_STR(stage_take_routes(stage), routes.data);
-    buf_fini(&routes);
 }
 
 static void test_staffing(const struct staffing *staffing)
@@ -72,8 +72,8 @@ static void test_staffing(const struct staffing *staffing)
 static void take_step(struct stage *stage, enum op_kind kind, struct job_body body)
 {
     struct store *hub = stage->world.hub.store;
-    struct arena arena = {0};
-    struct buf text = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF text = {0};
     struct job job;
     struct verdict verdict;
     struct apply_context context = {.arrived_at = ++stage->world.clock.wall, .by_staff = true};
@@ -81,8 +81,6 @@ static void take_step(struct stage *stage, enum op_kind kind, struct job_body bo
     job_put_body(hub, &body, &text);
     CHECK_INT(store_submit(hub, kind, text.data, NULL, &context, NULL, &verdict), OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
-    buf_fini(&text);
-    arena_fini(&arena);
 }
 
 static void expect_news(struct stage *stage, int day, int hour, const char *words)

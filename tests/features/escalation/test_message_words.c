@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "features/escalation/stage.h"
 #include "features/notifications/variables.h"
@@ -59,7 +60,7 @@ static void start_and_file(struct stage *stage, const char *kind, const char *op
 
     struct intent_answer answer;
     struct op_maker maker = maker_of(&stage->world.kiosks[0]);
-    struct intent *intent = xalloc(sizeof *intent);
+    SCOPED_FREE struct intent *intent = xalloc(sizeof *intent);
     intent->kind = OP_FILE;
     str_copy(intent->file.request, sizeof intent->file.request, kind);
     str_copy(intent->file.grid, sizeof intent->file.grid, "g1");
@@ -69,7 +70,6 @@ static void start_and_file(struct stage *stage, const char *kind, const char *op
     intent->person.erase_days = 30;
     intent_submit(&maker, intent, &answer);
     CHECK_INT(answer.status, OK);
-    free(intent);
     stage_sync(stage);
 }
 
@@ -119,7 +119,7 @@ static void test_a_long_place_is_never_left_out(void)
         {"纺机新村 13栋或临河大院 16栋", "烟雾报警 纺机新村13栋等两处"},
         {"第二纺织机械厂职工家属院东区 13栋", "烟雾报警 第二纺织机械厂职工家属院13栋"},
     };
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct messaging_message message = {.way = MESSAGING_TEXT};
         const char *json = arena_printf(
@@ -128,7 +128,6 @@ static void test_a_long_place_is_never_left_out(void)
         variables_fill(&(struct message_template){.variables = "what"}, json, &arena, &message);
         CHECK_STR(message.variables[0].value, cases[i][1]);
     }
-    arena_fini(&arena);
 }
 
 static void test_somebody_is_trapped_and_waits(void)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/store/internal.h"
@@ -80,7 +81,7 @@ static void file_leak(struct stage *stage, const char *estate, const char *urgen
 {
     struct intent_answer answer;
     struct op_maker maker = maker_of(&stage->world.kiosks[0]);
-    struct intent *intent = xalloc(sizeof *intent);
+    SCOPED_FREE struct intent *intent = xalloc(sizeof *intent);
     intent->kind = OP_FILE;
     str_copy(intent->file.request, sizeof intent->file.request, "leak");
     str_copy(intent->file.grid, sizeof intent->file.grid, "g1");
@@ -94,14 +95,13 @@ static void file_leak(struct stage *stage, const char *estate, const char *urgen
     intent_submit(&maker, intent, &answer);
     CHECK_INT(answer.status, OK);
     str_copy(ticket, TICKET_SIZE, answer.ticket);
-    free(intent);
 }
 
 /* A step without `by` is the party's. */
 static void step(struct stage *stage, enum op_kind kind, struct job_body body)
 {
-    struct arena arena = {0};
-    struct buf text = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF text = {0};
     struct job job;
     struct verdict verdict;
     struct apply_context context = {.arrived_at = ++stage->world.clock.wall, .by_staff = true};
@@ -109,8 +109,6 @@ static void step(struct stage *stage, enum op_kind kind, struct job_body body)
     job_put_body(hub(stage), &body, &text);
     CHECK_INT(store_submit(hub(stage), kind, text.data, NULL, &context, NULL, &verdict), OK);
     CHECK_STR(reason_word(verdict.reason), reason_word(REASON_NONE));
-    buf_fini(&text);
-    arena_fini(&arena);
 }
 
 static const char *describe(struct stage *stage, const char *ticket)
@@ -160,7 +158,7 @@ static const char *suggest(struct stage *stage, const char *ticket, bool has_key
 
 static void test_routes_suggest_and_are_asked_about(struct stage *stage)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char elms[TICKET_SIZE], firs[TICKET_SIZE], talk[TICKET_SIZE];
     file_leak(stage, "e", "usual", elms);
     file_leak(stage, "f", "usual", firs);
@@ -186,7 +184,6 @@ static void test_routes_suggest_and_are_asked_about(struct stage *stage)
               0);
     CHECK_INT(consent_list_readers(catalogue, &here, catalogue_find_request(catalogue, "flood")).n,
               0);
-    arena_fini(&arena);
 }
 
 static void test_a_request_from_an_offline_kiosk_goes_straight(struct stage *stage)
@@ -497,7 +494,7 @@ static void test_confirmed_work_is_reported_as_done_once(struct stage *stage)
 /* Returns whether staff must still tell the party. */
 static bool change(struct stage *stage, enum op_kind kind, const char *ticket, const char *more)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct job job;
     stage_clear(stage);
     CHECK_INT(world_do(hub(stage), &stage->world.hub.env, kind, ticket,
@@ -505,9 +502,7 @@ static bool change(struct stage *stage, enum op_kind kind, const char *ticket, c
                   .reason,
               REASON_NONE);
     stage_pass(stage, MINUTE_S);
-    bool is_untold = job_find_current(hub(stage), ticket, &arena, &job) && job.untold_op != 0;
-    arena_fini(&arena);
-    return is_untold;
+    return job_find_current(hub(stage), ticket, &arena, &job) && job.untold_op != 0;
 }
 
 static void test_each_change_reaches_the_party_or_staff(struct stage *stage)

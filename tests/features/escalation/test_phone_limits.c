@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"
@@ -58,16 +59,13 @@ static void set_limits(struct stage *stage, const char *limits, enum verdict_cod
 static bool page_shows(struct stage *stage, const char *id, const char *text)
 {
     static struct ledger_place place;
-    struct arena arena = {0};
-    struct buf out = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF out = {0};
     struct ledger_asker asker = {stage->world.hub.store, &stage->world.hub.keys, &stage->liu.member,
                                  stage->world.clock.wall, LANG_EN};
     snprintf(place.path, sizeof place.path, "alarm/one/%s", id);
     struct ledger_page page = ledger_make(&asker, &place, &arena);
-    bool has = ledger_page_put(&page, &out) && strstr(out.data, text) != NULL;
-    buf_fini(&out);
-    arena_fini(&arena);
-    return has;
+    return ledger_page_put(&page, &out) && strstr(out.data, text) != NULL;
 }
 
 static void test_a_request_leaves_calls_for_the_fire(void)
@@ -323,7 +321,7 @@ static void test_playing_a_night(void)
 static void test_a_limit_is_typed(void)
 {
     struct stage stage;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     start(&stage, MESSAGING_ALIYUN);
     struct ledger_asker asker = {stage.world.hub.store, &stage.world.hub.keys, &stage.head.member,
                                  stage.world.clock.wall, LANG_EN};
@@ -334,7 +332,6 @@ static void test_a_limit_is_typed(void)
     const struct outline_part *confirm = ledger_page_part(&page, "channel.confirm");
     const struct ledger_deed *deed = confirm != NULL ? confirm->deed : NULL;
     CHECK(deed != NULL && strstr(deed->body, "calls_hour=10") != NULL);
-    arena_fini(&arena);
     stage_stop(&stage);
 }
 

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/fleet/vitals.h"
@@ -354,13 +355,11 @@ static void test_a_confidential_request_shows_only_its_neutral_title(void)
 
 static bool start_page_warns(struct stage *stage)
 {
-    struct buf out = {0};
+    SCOPED_BUF out = {0};
     struct ledger_asker asker = {stage->world.hub.store, &stage->world.hub.keys,
                                  &stage->head.member, stage->world.clock.wall, LANG_EN};
     ledger_put_reminders(&asker, "demo", &out);
-    bool warns = strstr(out.data, "names the account liu") != NULL;
-    buf_fini(&out);
-    return warns;
+    return strstr(out.data, "names the account liu") != NULL;
 }
 
 static void test_the_manager_learns_of_a_duty_whose_member_has_left(void)

@@ -1,6 +1,7 @@
 /* Work that is passed on is followed until somebody confirms it. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/jobs.h"
 #include "core/i18n/msg/staff.h"
@@ -47,14 +48,13 @@ static void read_job(struct stage *s)
 
 static enum reason step(struct stage *s, enum op_kind kind, struct job_body body)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     struct verdict verdict;
     struct apply_context context = {.arrived_at = s->world.clock.wall, .by_staff = true};
     body.ticket = s->ticket;
     body.job = body.job != NULL || kind == OP_JOB_PASS ? body.job : s->job.id;
     job_put_body(hub_of(s), &body, &text);
     CHECK_INT(store_submit(hub_of(s), kind, text.data, NULL, &context, NULL, &verdict), OK);
-    buf_fini(&text);
     world_settle(&s->world);
     read_job(s);
     return verdict.reason;
@@ -74,11 +74,10 @@ static void pass_and_finish(struct stage *s)
 
 static struct ticket_view view_at(struct stage *s, struct store *store)
 {
-    struct buf json = {0};
+    SCOPED_BUF json = {0};
     struct ticket_view view = {0};
     CHECK(query_ticket_json(store, s->ticket, &json, NULL));
     CHECK_INT(ticket_view_parse(json.data, &s->arena, &view), OK);
-    buf_fini(&json);
     return view;
 }
 
@@ -234,7 +233,7 @@ static void test_a_removed_partner_loses_the_job(struct stage *s)
 static void test_a_kind_that_becomes_confidential_loses_the_job(struct stage *s)
 {
     struct verdict verdict;
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     struct apply_context context = {.arrived_at = s->world.clock.wall, .by_staff = true};
     STEP(s, OP_JOB_PASS, .by = "li", .party = "estate");
     buf_puts(&body, "{\"revision\":3,\"objects\":[");
@@ -247,7 +246,6 @@ static void test_a_kind_that_becomes_confidential_loses_the_job(struct stage *s)
     buf_puts(&body, "]}");
     CHECK_INT(store_submit(hub_of(s), OP_PUBLISH, body.data, NULL, &context, NULL, &verdict), OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
-    buf_fini(&body);
     CHECK(!job_is_live(hub_of(s), &s->job));
     let_pass(s, 1);
     CHECK_INT(why_back(s), JOB_WHY_STOPPED);

@@ -1,6 +1,7 @@
 /* Words that found nothing, from the kiosk's op to the staff pages and to their erasure. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/subjects.h"
 #include "core/store/ops/replica.h"
@@ -76,11 +77,9 @@ static struct ledger_page page_for(struct scene *scene, const struct clerk *cler
 
 static bool shows(struct ledger_page page, const char *text)
 {
-    struct buf json = {0};
+    SCOPED_BUF json = {0};
     CHECK(ledger_page_put(&page, &json));
-    bool is_there = strstr(json.data, text) != NULL;
-    buf_fini(&json);
-    return is_there;
+    return strstr(json.data, text) != NULL;
 }
 
 static struct ledger_page list(struct scene *scene)

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/personal.h"
 #include "core/i18n/msg/common.h"
@@ -405,11 +406,10 @@ static bool is_in_log(struct stage *stage)
     for (size_t i = 0; i < sizeof stores / sizeof stores[0]; i++) {
         is_there = is_there || has_plain(stores[i], true);
         for (int64_t op = world_int(stores[i], "SELECT max(n) FROM op"); op > 0; op--) {
-            json_t *opened = envelope_open(stores[i], &common, op, NULL);
+            json_auto_t *opened = envelope_open(stores[i], &common, op, NULL);
             const json_t *texts = json_object_get(opened, "texts");
             is_there = is_there || strstr(row_text(texts, "zh"), SECRET) ||
                        strstr(row_text(texts, "note"), SECRET);
-            json_decref(opened);
         }
     }
     return is_there;
@@ -487,7 +487,7 @@ static void test_a_removed_wish_goes_with_its_resident(struct stage *stage)
     struct store *hub = stage->world.hub.store;
     struct rights_found found;
     struct rights_erased erased;
-    struct buf plan = {0};
+    SCOPED_BUF plan = {0};
     const char *posting = post(stage, SECRET);
     CHECK_INT(send(stage, &stage->officer, OP_POSTING_REMOVE, P("%s,'zh':'写了名字'", posting)),
               REASON_NONE);
@@ -503,7 +503,6 @@ static void test_a_removed_wish_goes_with_its_resident(struct stage *stage)
     CHECK_INT(rights_find(&call, &contact_cost_least, &subject, &found), OK);
     rights_put_plan(&found, &plan);
     CHECK_INT(rights_erase(hub, "wang", "demo", plan.data, &erased), OK);
-    buf_fini(&plan);
     world_hub_time(&stage->world);
     world_settle(&stage->world);
     CHECK(!is_anywhere(stage) && !is_in_log(stage));
@@ -513,12 +512,10 @@ static void test_a_removed_wish_goes_with_its_resident(struct stage *stage)
 
 static bool resident_reads(struct stage *stage, const char *words)
 {
-    struct buf json = {0};
+    SCOPED_BUF json = {0};
     CHECK(query_ticket_opened_json(stage->world.hub.store, &stage->world.hub.keys, stage->ticket,
                                    &json, NULL));
-    bool is_there = strstr(json.data, words) != NULL;
-    buf_fini(&json);
-    return is_there;
+    return strstr(json.data, words) != NULL;
 }
 
 static int64_t count_envelopes(struct store *store)

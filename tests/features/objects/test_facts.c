@@ -186,11 +186,11 @@ static void test_details_of_a_station_from_files(struct office *office)
         {"请打 6688 1234", "请打 020-33334444"},
         {"在梧桐路18号一层，或梧桐路 18 号门口", "在梧桐路 18 号一层东门，或梧桐路 18 号门口"},
         {"8:30~17:30 有人", "9:00–17:00 有人"}};
-    json_t *before =
+    json_auto_t *before =
         json_pack("{s{ss ss ss s{ss ss}}}", "station/s", "id", "s", "phone", "010-66881234",
                   "address", "梧桐路 18 号一层", "desk", "opens", "08:30", "closes", "17:30");
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        json_t *after =
+        json_auto_t *after =
             json_pack("{s{ss ss ss s{ss ss}} s{ss ss ss}}", "station/s", "id", "s", "phone",
                       "020-33334444", "address", "梧桐路 18 号一层东门", "desk", "opens", "09:00",
                       "closes", "17:00", "page/p", "id", "p", "station", "s", "line", cases[i][0]);
@@ -200,9 +200,7 @@ static void test_details_of_a_station_from_files(struct office *office)
         stale_replace_details(before, after, "s", &(struct thing){"page", "p", "", ""},
                               &office->arena);
         CHECK(stale_find_details(before, after, "s", 0, &office->arena) == NULL);
-        json_decref(after);
     }
-    json_decref(before);
 }
 
 int main(void)

@@ -50,12 +50,11 @@ static void test_a_stored_edit_of_release_0_6_fits(struct office *office)
     CHECK(later_keys_remove("menu", json_object_get(older, "menu/resident"), 17));
     CHECK_INT(edit_fit(copy, &(struct edit){thing, copy_holder(older, &thing), NULL}), EDIT_FITS);
     thing.key = KEY_TARGET;
-    json_t *seen = copy_get(older, &thing);
+    json_auto_t *seen = copy_get(older, &thing);
     CHECK(json_equal(seen, office_json(office, "{'target':'services'}")));
     const struct edit other = {thing, seen, office_json(office, "{'target':'rooms'}")};
     CHECK_INT(edit_fit(copy, &other), EDIT_FITS);
     CHECK(edit_apply(copy, &other) && !json_object_get(copy_holder(copy, &thing), KEY_HOLDS));
-    json_decref(seen);
     json_decref(older);
     json_decref(copy);
 }

@@ -2,6 +2,7 @@
  * draft does. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/diff/offer.h"
@@ -71,10 +72,8 @@ static bool has_tile(struct editor *editor, const char *id)
 
 static bool can_get_tile(struct editor *editor, const char *id)
 {
-    json_t *offers = offer_list(mechanisms, objects_content(office_studio(editor)), "request");
-    bool can = has_ref(offers, id);
-    json_decref(offers);
-    return can;
+    json_auto_t *offers = offer_list(mechanisms, objects_content(office_studio(editor)), "request");
+    return has_ref(offers, id);
 }
 
 static const char *share_form(struct office *office)
@@ -218,12 +217,11 @@ static void test_postponing(struct office *office)
     CHECK_INT(times_delayed(in_force(office), "demo", due_at, 1, world->clock.wall),
               due_at + 7 * DAY_S);
     /* A manager of all stations gets the dates of the request's own station. */
-    struct buf json = {0};
+    SCOPED_BUF json = {0};
     CHECK(matter_put(world->hub.store, &(struct member){.id = "all", .role = MEMBER_HEAD}, ticket,
                      &json));
     CHECK(strstr(json.data,
                  arena_printf(&office->arena, "\"delays\":[%lld,", due_at + 7LL * DAY_S)) != NULL);
-    buf_fini(&json);
     CHECK_INT(work(world, &office->clerks[1], OP_TAKE, ticket, "").code, VERDICT_ACCEPTED);
     CHECK_INT(
         work_to(world, &office->clerks[1], OP_DELAY, ticket, "缺货", "", due_at + DAY_S).due_at,
@@ -302,7 +300,7 @@ static void check_filing(struct office *office, const char *id)
 static void give_tile_a_line(struct office *office, const char *id, const char *line)
 {
     struct studio *studio = office_studio(&office->head);
-    json_t *content = json_deep_copy(objects_content(studio));
+    json_auto_t *content = json_deep_copy(objects_content(studio));
     json_t *tiles = json_object_get(copy_menu(content, "resident"), "items");
     for (size_t i = 0; i < json_array_size(tiles); i++) {
         if (strcmp(json_word(json_array_get(tiles, i), "ref"), id) == 0) {
@@ -310,7 +308,6 @@ static void give_tile_a_line(struct office *office, const char *id, const char *
         }
     }
     CHECK(objects_put_batch(studio, content, LANG_ZH, &office->arena));
-    json_decref(content);
     (void)office_publish(office, &office->head);
 }
 

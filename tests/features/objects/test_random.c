@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/difference.h"
 #include "core/content/diff/editable.h"
@@ -107,7 +108,7 @@ static bool attempt_action(struct trial *trial, enum action action, int attempt)
 static void check_export(struct trial *trial)
 {
     struct world *world = &trial->office.world;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct export_result result;
     struct content_report report;
     const struct content_row *rows = NULL;
@@ -125,7 +126,6 @@ static void check_export(struct trial *trial)
     }
     CHECK_INT(content_read(mechanisms, folder, today, &arena, &report, &rows, &n), OK);
     CHECK_INT(revision_compare(world->hub.store, rows, n, &revision), REVISION_SAME);
-    arena_fini(&arena);
 }
 
 /* Whether going back from `after` to `before` would make an object less private. */
@@ -148,14 +148,12 @@ static bool would_disclose(struct trial *trial, const json_t *after, const json_
 
 static void check_content(struct trial *trial, const json_t *expected)
 {
-    json_t *content = station_content(&trial->office.world, AT_HUB, "");
+    json_auto_t *content = station_content(&trial->office.world, AT_HUB, "");
     struct differences differences = differences_between(mechanisms, expected, content);
     json_array_extend(differences.daily, differences.others);
-    char *text = json_dumps(differences.daily, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(differences.daily, JSON_COMPACT);
     CHECK_STR(text, "[]");
-    free(text);
     differences_fini(&differences);
-    json_decref(content);
 }
 
 /* The other kinds get one object and one edit here, and share the last export. test_editor_sections
@@ -168,9 +166,9 @@ static bool is_common(enum content_kind kind)
 static void publish_and_check(struct trial *trial, enum action action)
 {
     struct office *office = &trial->office;
-    json_t *before = station_content(&office->world, AT_HUB, "");
+    json_auto_t *before = station_content(&office->world, AT_HUB, "");
     const char *publication = office_publish(office, &office->chief);
-    json_t *after = station_content(&office->world, AT_HUB, "");
+    json_auto_t *after = station_content(&office->world, AT_HUB, "");
     CHECK(!json_equal(before, after));
     /* An export is slow. This one also sees the kind's new objects, and earlier retirements. */
     if (action == EDIT && is_common(trial->inventor.kind)) {
@@ -190,8 +188,6 @@ static void publish_and_check(struct trial *trial, enum action action)
             check_content(trial, after);
         }
     }
-    json_decref(before);
-    json_decref(after);
 }
 
 static void try_kind(struct trial *trial, enum content_kind kind)

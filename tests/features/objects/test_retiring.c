@@ -1,6 +1,7 @@
 /* Retiring objects that other objects name, or that have bookings, requests or loans. */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/staff/member.h"
@@ -17,14 +18,11 @@
 static const char *ask_hub(struct office *office, const struct editor *editor, const char *what,
                            const char *ticket)
 {
-    json_t *answer = strcmp(what, "matter") == 0
-                         ? ask_sealed(&office->world, editor->clerk, what, ticket, "")
-                         : ask(&office->world, editor->clerk, what, ticket, "");
-    char *text = json_dumps(answer, JSON_COMPACT);
-    const char *kept = arena_strdup(&office->arena, text != NULL ? text : "");
-    free(text);
-    json_decref(answer);
-    return kept;
+    json_auto_t *answer = strcmp(what, "matter") == 0
+                              ? ask_sealed(&office->world, editor->clerk, what, ticket, "")
+                              : ask(&office->world, editor->clerk, what, ticket, "");
+    SCOPED_FREE char *text = json_dumps(answer, JSON_COMPACT);
+    return arena_strdup(&office->arena, text != NULL ? text : "");
 }
 
 static void test_obstacles(struct office *office)

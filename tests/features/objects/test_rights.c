@@ -1,6 +1,7 @@
 /* Rights and privacy, both in the studio and in the hub's rule for edits that no studio made. */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "features/objects/office.h"
 #include "support/check.h"
 
@@ -16,26 +17,20 @@
 static enum reason send_key(struct office *office, struct editor *editor, const char *kind,
                             const char *id, const char *key, const char *value)
 {
-    json_t *edit = json_pack("{s:s, s:s, s:s, s:O*, s:O*}", "kind", kind, "id", id, "key", key,
-                             "was", json_object_get(office_find(office, kind, id), key), "now",
-                             value != NULL ? office_json(office, value) : NULL);
-    char *text = json_dumps(edit, JSON_COMPACT);
-    enum reason reason = office_send(office, editor, text);
-    free(text);
-    json_decref(edit);
-    return reason;
+    json_auto_t *edit = json_pack("{s:s, s:s, s:s, s:O*, s:O*}", "kind", kind, "id", id, "key", key,
+                                  "was", json_object_get(office_find(office, kind, id), key), "now",
+                                  value != NULL ? office_json(office, value) : NULL);
+    SCOPED_FREE char *text = json_dumps(edit, JSON_COMPACT);
+    return office_send(office, editor, text);
 }
 
 static enum reason send_removal(struct office *office, struct editor *editor, const char *kind,
                                 const char *id)
 {
-    json_t *edit =
+    json_auto_t *edit =
         json_pack("{s:s, s:s, s:O}", "kind", kind, "id", id, "was", office_find(office, kind, id));
-    char *text = json_dumps(edit, JSON_COMPACT);
-    enum reason reason = office_send(office, editor, text);
-    free(text);
-    json_decref(edit);
-    return reason;
+    SCOPED_FREE char *text = json_dumps(edit, JSON_COMPACT);
+    return office_send(office, editor, text);
 }
 
 static void test_forms_are_for_heads(struct office *office)

@@ -41,7 +41,7 @@ static void put(json_t *copy, const char *name, const char *members)
 /* Returns the errors, each in a line of its own as KIND/ID KEY: TEXT. */
 static const char *list_errors(const json_t *copy, const char *name)
 {
-    json_t *touched = json_pack("{s:b}", name, true);
+    json_auto_t *touched = json_pack("{s:b}", name, true);
     struct content_problems problems =
         content_check_copy(mechanisms, copy, touched, today, LANG_EN, &arena);
     const char *lines = "";
@@ -50,7 +50,6 @@ static const char *list_errors(const json_t *copy, const char *name)
         lines = arena_printf(&arena, "%s%s/%s %s: %s\n", lines, one->kind, one->id, one->key,
                              one->text);
     }
-    json_decref(touched);
     return lines;
 }
 
@@ -82,12 +81,11 @@ static const struct {
 static void test_errors_are_found(const json_t *content)
 {
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        json_t *copy = json_copy((json_t *)content);
+        json_auto_t *copy = json_copy((json_t *)content);
         CHECK_STR(list_errors(copy, cases[i].name), "");
         put(copy, cases[i].name, cases[i].members);
         const char *errors = list_errors(copy, cases[i].name);
         CHECK_STR(strstr(errors, cases[i].error) != NULL ? cases[i].error : errors, cases[i].error);
-        json_decref(copy);
     }
 }
 
@@ -97,7 +95,7 @@ static void test_single_offers_are_those_of_the_lists(const json_t *content)
     size_t found = 0;
     const char *group;
     for (size_t g = 0; (group = offer_group_at(mechanisms, g)) != NULL; g++) {
-        json_t *offers = offer_list(mechanisms, content, group);
+        json_auto_t *offers = offer_list(mechanisms, content, group);
         for (size_t i = 0; i < json_array_size(offers); i++) {
             const json_t *offer = json_array_get(offers, i);
             const char *ref = json_word(offer, "ref");
@@ -106,19 +104,16 @@ static void test_single_offers_are_those_of_the_lists(const json_t *content)
             if (g == 0) {
                 kind = is_rooms ? "room" : "category";
             }
-            json_t *single = offer_for(mechanisms, content, kind, ref);
+            json_auto_t *single = offer_for(mechanisms, content, kind, ref);
             CHECK(ref[0] != '\0' || is_rooms ? json_equal(single, offer) : single == NULL);
             found += single != NULL;
-            json_decref(single);
         }
-        json_decref(offers);
     }
     CHECK(found > 100);
-    json_t *copy = json_copy((json_t *)content);
+    json_auto_t *copy = json_copy((json_t *)content);
     put(copy, "category/empty", "{'id':'empty','of':'services','icon':'doc','name':'空'}");
     CHECK(offer_for(mechanisms, copy, "category", "empty") == NULL);
     CHECK(offer_for(mechanisms, copy, "grid", "g1") == NULL);
-    json_decref(copy);
 }
 
 #define LIMIT(promise, within)                                                                     \
@@ -174,8 +169,8 @@ static const struct {
 static void test_senseless_edits_get_a_warning(const json_t *content)
 {
     for (size_t i = 0; i < sizeof sayings / sizeof sayings[0]; i++) {
-        json_t *copy = json_copy((json_t *)content);
-        json_t *touched = json_pack("{s:b}", sayings[i].name, true);
+        json_auto_t *copy = json_copy((json_t *)content);
+        json_auto_t *touched = json_pack("{s:b}", sayings[i].name, true);
         put(copy, sayings[i].name, sayings[i].members);
         struct content_problems problems =
             content_check_copy(mechanisms, copy, touched, today, LANG_EN, &arena);
@@ -191,8 +186,6 @@ static void test_senseless_edits_get_a_warning(const json_t *content)
         CHECK_INT(problems.errors, 0);
         CHECK_STR(is_expected ? "" : arena_printf(&arena, "%s got %s", sayings[i].members, said),
                   "");
-        json_decref(touched);
-        json_decref(copy);
     }
 }
 
@@ -211,7 +204,7 @@ int main(void)
     size_t n = 0;
     today = day_of_date((struct date){2026, 12, 1});
     CHECK_INT(content_read(mechanisms, "kiosk-config", today, &arena, &report, &rows, &n), OK);
-    json_t *content = copy_of_rows(rows, n);
+    json_auto_t *content = copy_of_rows(rows, n);
     put(content, "season/spring", SEASON("spring"));
     put(content, "change/earlier", MOVE("earlier"));
 
@@ -220,7 +213,6 @@ int main(void)
     test_senseless_edits_get_a_warning(content);
     test_long_names_are_cut();
 
-    json_decref(content);
     arena_fini(&arena);
     return check_done();
 }

@@ -2,6 +2,7 @@
  */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/migrations/migrations.h"
 #include "core/pages/ledger.h"
@@ -275,7 +276,7 @@ static void test_files_leave_with_the_grid(void)
     CHECK_STR(steward_of(&scene, other), "");
 
     /* The op of an earlier release left the files with her. They are listed all the same. */
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     struct verdict verdict;
     (void)str_copy(scene.sun.member.grids, sizeof scene.sun.member.grids, "g1");
     member_put_body(&scene.sun.member, &body);
@@ -285,7 +286,6 @@ static void test_files_leave_with_the_grid(void)
                   &(struct apply_context){.arrived_at = stage->world.clock.wall, .by_staff = true},
                   NULL, &verdict),
               OK);
-    buf_fini(&body);
     CHECK_STR(steward_of(&scene, south), "sun");
     CHECK_INT(count(&scene).other_grid, 2);
     end(&scene);
@@ -392,12 +392,10 @@ static bool shows(struct scene *scene, const struct clerk *to, const char *path,
     struct ledger_asker asker = {scene->hub, &world->hub.keys, &to->member, world->clock.wall,
                                  LANG_EN};
     struct ledger_place *place = arena_alloc(&scene->arena, sizeof *place);
-    struct buf json = {0};
+    SCOPED_BUF json = {0};
     (void)str_copy(place->path, sizeof place->path, path);
     struct ledger_page page = ledger_make(&asker, place, &scene->arena);
-    bool has = ledger_page_put(&page, &json) && strstr(json.data, text) != NULL;
-    buf_fini(&json);
-    return has;
+    return ledger_page_put(&page, &json) && strstr(json.data, text) != NULL;
 }
 
 static void test_an_officer_leaves_the_team(void)

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/pages/ledger.h"
@@ -125,14 +126,12 @@ static const char *reminder_on(struct world *world, const struct member *member,
                                struct arena *arena)
 {
     struct date date;
-    struct buf out = {0};
+    SCOPED_BUF out = {0};
     CHECK(date_parse(day, &date));
     ledger_put_reminders(&(struct ledger_asker){world->hub.store, &world->hub.keys, member,
                                                 instant_of_day(day_of_date(date), 0), LANG_EN},
                          "demo", &out);
-    const char *text = arena_strdup(arena, out.data);
-    buf_fini(&out);
-    return text;
+    return arena_strdup(arena, out.data);
 }
 
 static void test_schedules_run_out(void)
@@ -153,7 +152,7 @@ static void test_schedules_run_out(void)
                  {"holiday calendar ends on 31\u00a0Dec", "2026-11-30", "2026-12-01"},
                  {"holidays of 2027 are missing", "2026-12-31", "2027-01-01"}};
     struct world world;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct member head = {.role = MEMBER_HEAD, .station = "demo", .is_active = true},
                   greeter = head;
     greeter.role = MEMBER_GREETER;
@@ -167,7 +166,6 @@ static void test_schedules_run_out(void)
         CHECK(strstr(reminder_on(&world, &head, cases[i].warned, &arena), cases[i].words) != NULL);
         CHECK(!strstr(reminder_on(&world, &greeter, cases[i].warned, &arena), cases[i].words));
     }
-    arena_fini(&arena);
     world_stop(&world);
 }
 

@@ -1,5 +1,6 @@
 /* A hub's writer and a reader share their rows. Whatever happens to the content, both must give
  * what their own connection would fetch. */
+#include "base/scope.h"
 #include "core/store/database/kept_rows.h"
 #include "features/objects/office.h"
 #include "features/publishing/publication.h"
@@ -31,7 +32,7 @@ static struct store *open_beside(struct sharing *sharing, enum store_access acce
 static void check_copies(struct store *store)
 {
     static const char *const stations[] = {"", "demo", "hill", "nowhere"};
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     for (size_t i = 0; i < sizeof stations / sizeof stations[0]; i++) {
         struct content_row *rows = NULL;
         size_t n = store_content(store, stations[i], &arena, &rows);
@@ -46,7 +47,6 @@ static void check_copies(struct store *store)
         json_decref(kept);
         json_decref(fetched);
     }
-    arena_fini(&arena);
 }
 
 /* The copies must be right before the store has noticed a change, and afterwards. */

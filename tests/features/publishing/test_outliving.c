@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/ended.h"
 #include "core/content/catalogue/notices.h"
@@ -36,12 +37,9 @@ static const char *keep_text(struct story *story, struct buf *text)
 
 static const char *ask(struct story *story, json_t *question)
 {
-    json_t *answer = story_ask(story, 'h', question);
-    char *text = json_dumps(answer, JSON_COMPACT);
-    const char *kept = arena_strdup(&story->arena, text != NULL ? text : "");
-    free(text);
-    json_decref(answer);
-    return kept;
+    json_auto_t *answer = story_ask(story, 'h', question);
+    SCOPED_FREE char *text = json_dumps(answer, JSON_COMPACT);
+    return arena_strdup(&story->arena, text != NULL ? text : "");
 }
 
 static const char *read_list(struct story *story, const char *what)
@@ -281,18 +279,16 @@ static void check_retirement(struct story *story, const json_t *copy, enum conte
 
 static void check_new_letter(struct story *story, const json_t *copy)
 {
-    json_t *after = json_deep_copy(copy);
+    json_auto_t *after = json_deep_copy(copy);
     CHECK_STR(list_warnings(story, CONTENT_QUEUE, after), "");
     json_t *queue = json_object_get(after, "queue/counter");
     CHECK_INT(json_object_set_new(queue, "letter", json_string("Z")), 0);
     check_has("queues", list_warnings(story, CONTENT_QUEUE, after), "1 个号没叫到，小票上");
     struct store *store = story->data.store;
-    json_t *edits = edits_between(mechanisms, copy, after);
+    json_auto_t *edits = edits_between(mechanisms, copy, after);
     instant now = db_int(store_db(store), 0, "SELECT max(at) FROM queue_number", "");
     CHECK_INT(live_guard_judge(store, edits, now), REASON_OTHERS_WAIT);
     CHECK_INT(live_guard_judge(store, edits, now + DAY_S), REASON_NONE);
-    json_decref(edits);
-    json_decref(after);
 }
 
 /* ---- the last date ---- */
@@ -500,10 +496,9 @@ static void test_service_of_an_ended_activity(struct story *story, const json_t 
 {
     int64_t revision = 0;
     size_t n = 0;
-    json_t *after = change_copy(story, copy, "series", "fair-25",
-                                "{'repeat':{'every':'date','dates':['2027-01-13']}}");
+    json_auto_t *after = change_copy(story, copy, "series", "fair-25",
+                                     "{'repeat':{'every':'date','dates':['2027-01-13']}}");
     const struct content_row *rows = copy_to_rows(after, &story->arena, &n);
-    json_decref(after);
     CHECK_INT(revision_add_pictures(story->data.store, &story->arena, &rows, &n), OK);
     CHECK_INT(revision_submit(story->data.store, rows, n, &(struct revision_source){.by = "h"},
                               &revision),
@@ -604,7 +599,7 @@ int main(void)
     char folder[FOLDER_SIZE];
     struct content_row *rows = NULL;
     struct listed_section sections[CONTENT_KIND_COUNT];
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     folder_make(folder);
     story_begin(&story, arena_printf(&arena, "%s/hub.db", folder), &contact_cost_least);
     story_play(&story, NULL);
@@ -616,16 +611,14 @@ int main(void)
                   records[i].fields);
     }
     size_t n = store_content(story.data.store, "", &arena, &rows);
-    json_t *copy = copy_of_rows(rows, n);
+    json_auto_t *copy = copy_of_rows(rows, n);
     for (size_t i = 0, len = section_list_gather(sections); i < len; i++) {
         check_section(&story, copy, &sections[i]);
     }
     test_a_retired_wall_is_finished_and_gains_nothing(&story);
     test_publications_keep_what_they_remove(&story);
     test_service_of_an_ended_activity(&story, copy);
-    json_decref(copy);
     story_end(&story);
     fixture_remove(folder);
-    arena_fini(&arena);
     return check_done();
 }

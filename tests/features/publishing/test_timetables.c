@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/rhythm_words.h"
 #include "core/content/catalogue/timetable.h"
@@ -76,7 +77,7 @@ static const char *publish(struct scene *scene, const char *changes, const char 
                            const char *last)
 {
     json_t *list = parse(scene, changes), *copy = station_content(&scene->world, AT_HUB, "demo");
-    json_t *edits = json_array();
+    json_auto_t *edits = json_array();
     for (size_t i = 0; i < json_array_size(list); i++) {
         const json_t *one = json_array_get(list, i);
         struct thing thing = {json_string_value(json_array_get(one, 0)),
@@ -87,7 +88,7 @@ static const char *publish(struct scene *scene, const char *changes, const char 
                                                thing.id, "key", thing.key, "was", was, "now",
                                                json_array_get(one, 3)));
     }
-    char *text = json_dumps(edits, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(edits, JSON_COMPACT);
     instant starts_at = first != NULL ? moment(arena_printf(&scene->arena, "%s 00:00", first)) : 0;
     instant ends_at =
         last != NULL ? moment(arena_printf(&scene->arena, "%s 00:00", last)) + DAY_S : 0;
@@ -103,8 +104,6 @@ static const char *publish(struct scene *scene, const char *changes, const char 
     hex_encode(query_blob(query, 0, &len), OP_ID_SIZE, id);
     query_end(query);
     station_settle(&scene->world);
-    free(text);
-    json_decref(edits);
     json_decref(copy);
     json_decref(list);
     return id;
@@ -453,11 +452,10 @@ static void test_files_leave_the_past_alone(void)
     int64_t revision = 0;
     for (size_t i = 0; i < n; i++) {
         if (str_equal(rows[i].kind, "series") && str_equal(rows[i].id, "rider-tea")) {
-            json_t *object = json_loads(rows[i].json, 0, NULL);
+            json_auto_t *object = json_loads(rows[i].json, 0, NULL);
             json_object_set_new(object, "id", json_string("new-tea"));
             rows[i].id = "new-tea";
             rows[i].json = content_object_to_row("series", object, &scene.arena);
-            json_decref(object);
         }
     }
     CHECK_INT(revision_publish(scene.hub, rows, n, NULL, &revision), OK);
@@ -630,8 +628,8 @@ static void test_the_studio_closes_a_room_and_asks_for_a_date(void)
     (void)book(&scene, "rider-tea.2026-11-25");
     (void)editor_page(&scene.editor);
     struct object_change change = {.kind = CONTENT_SERIES, .id = "rider-tea"};
-    json_t *seen = objects_get(scene.editor.studio, CONTENT_SERIES, "rider-tea");
-    json_t *object = json_deep_copy(seen);
+    json_auto_t *seen = objects_get(scene.editor.studio, CONTENT_SERIES, "rider-tea");
+    json_auto_t *object = json_deep_copy(seen);
     json_object_set_new(object, "repeat", parse(&scene, "{'every':'week','weekdays':['thu']}"));
     change.object = object;
     change.seen = seen;
@@ -645,8 +643,6 @@ static void test_the_studio_closes_a_room_and_asks_for_a_date(void)
     CHECK_STR(say(&scene, "rider-tea.2026-11-25"), "11-25 " TEA_AS_EVER);
     CHECK_STR(say(&scene, "rider-tea.2026-11-26"), "none");
     CHECK_STR(say(&scene, "rider-tea.2026-12-03"), "12-03 " TEA_AS_EVER);
-    json_decref(object);
-    json_decref(seen);
     end(&scene);
 }
 
@@ -682,7 +678,7 @@ static void test_a_moved_session_keeps_the_deadlines_hour(void)
     };
     struct scene scene;
     struct session_plan plan;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     begin(&scene);
     publish(&scene, MOVE("rider-tea.2026-12-02", "2026-12-03"), NULL, NULL);
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -693,7 +689,6 @@ static void test_a_moved_session_keeps_the_deadlines_hour(void)
         CHECK(strstr(rhythm_say_deadline(&arena, rules, second_of_instant(plan.starts_at)).zh,
                      cases[i].words) != NULL);
     }
-    arena_fini(&arena);
     end(&scene);
 }
 

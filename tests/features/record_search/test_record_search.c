@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/code.h"
 #include "core/domain/number.h"
@@ -61,11 +62,11 @@ static const char *submit(struct stage *stage, struct store *store, enum op_kind
 {
     struct apply_context context = {.arrived_at = stage->world.clock.wall,
                                     .by_staff = store == stage->world.hub.store};
-    struct buf plain = {0};
+    SCOPED_BUF plain = {0};
     struct envelope envelope;
     struct verdict verdict;
     struct op_id id;
-    unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = NULL;
     char *hex = arena_alloc(&stage->arena, PERSON_ID_SIZE);
     buf_puts(&plain, quote(stage, personal != NULL ? personal : "{}"));
     CHECK_INT(envelope_seal(store, &stage->world.hub.env, NULL, &plain, "", &box, &envelope), OK);
@@ -75,8 +76,6 @@ static const char *submit(struct stage *stage, struct store *store, enum op_kind
               OK);
     CHECK(verdict.code != VERDICT_REFUSED && verdict.code != VERDICT_PARKED);
     hex_encode(id.bytes, sizeof id.bytes, hex);
-    buf_fini(&plain);
-    free(box);
     return hex;
 }
 
@@ -184,7 +183,7 @@ static const char *count(struct stage *stage, const struct member *member, const
 static bool index_has(struct stage *stage, const char *text)
 {
     struct copy_key key;
-    struct buf plain = {0};
+    SCOPED_BUF plain = {0};
     bool has = false;
     copy_key_derive(&stage->world.hub.keys, &key);
     struct query *query = db_query(store_db(stage->world.hub.store),
@@ -195,7 +194,6 @@ static bool index_has(struct stage *stage, const char *text)
         CHECK(block_decrypt(&key, query_int(query, 0), box, len, &plain));
         has = has || strstr(plain.data, text) != NULL;
     }
-    buf_fini(&plain);
     return has;
 }
 
@@ -587,28 +585,26 @@ static void test_buildings(void)
                                             {"8号", "8号之一"},
                                             {"B2座", "B2"},
                                             {"翠湖苑东座", "东楼"}};
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     for (size_t i = 0; i < sizeof sought / sizeof sought[0]; i++) {
         struct terms terms = terms_parse(sought[i][0], &arena);
         const char *found = sought[i][0];
         for (size_t k = 0; k < sizeof labels / sizeof labels[0]; k++) {
-            struct buf text = {0};
+            SCOPED_BUF text = {0};
             terms_fold_text("Green Lake", &text);
             terms_fold_label("翠湖苑", labels[k], &arena, &text);
             terms_fold_text("2单元201", &text);
             found = arena_printf(&arena, "%s%s", found,
                                  terms_match(&terms, text.data) ? labels[k] : "");
-            buf_fini(&text);
         }
         CHECK_STR(found, arena_printf(&arena, "%s%s", sought[i][0], sought[i][1]));
     }
-    arena_fini(&arena);
 }
 
 static void test_words_that_look_like_addresses(void)
 {
-    struct arena arena = {0};
-    struct buf name = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF name = {0};
     struct terms terms = terms_parse("王一栋", &arena);
     terms_fold_text("王一栋", &name);
     CHECK(terms_match(&terms, name.data) && terms_begin(&terms, name.data));
@@ -620,16 +616,14 @@ static void test_words_that_look_like_addresses(void)
         terms = terms_parse(no_addresses[i], &arena);
         CHECK(terms_match(&terms, name.data));
     }
-    buf_fini(&name);
-    arena_fini(&arena);
 }
 
 static void test_floor_in_a_text(void)
 {
     static const char *const sought[] = {"3栋5楼1号", "3栋5楼", "5楼1号", "3栋501",
                                          "3栋5楼1号门口"};
-    struct arena arena = {0};
-    struct buf text = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_SECRET_BUF text = {0};
     terms_fold_text("3栋5楼1号门口漏水，4楼2个灯不亮", &text);
     for (size_t i = 0; i < sizeof sought / sizeof sought[0]; i++) {
         struct terms terms = terms_parse(sought[i], &arena);
@@ -637,8 +631,6 @@ static void test_floor_in_a_text(void)
     }
     struct terms lamps = terms_parse("402", &arena);
     CHECK(!terms_match(&lamps, text.data));
-    buf_wipe(&text);
-    arena_fini(&arena);
 }
 
 int main(void)

@@ -1,6 +1,7 @@
 /* Staff change a request's kind, merge duplicates, and reopen what a resident has confirmed. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/msg/requests.h"
@@ -77,12 +78,10 @@ static void move(struct stage *s, enum op_kind kind, const char *ticket, const c
 /* All that the holder of a slip is told. */
 static const char *told(struct stage *s, struct store *store, const char *ticket)
 {
-    struct buf json = {0};
+    SCOPED_BUF json = {0};
     CHECK(query_ticket_opened_json(store, store == hub_of(s) ? &s->world.hub.keys : NULL, ticket,
                                    &json, NULL));
-    const char *text = arena_strdup(&s->arena, json.data);
-    buf_fini(&json);
-    return text;
+    return arena_strdup(&s->arena, json.data);
 }
 
 static void check_states(struct stage *s, const char *a, const char *b)
@@ -322,11 +321,9 @@ static void test_a_duplicate_never_closes_before_it_was_filed(struct stage *s)
 
 static bool is_shown_referred(struct stage *s, struct store *store, const char *ticket)
 {
-    struct buf json = {0};
+    SCOPED_BUF json = {0};
     CHECK(matter_put(store, &s->head.member, ticket, &json));
-    bool is_referred = strstr(json.data, "\"is_referred\":1") != NULL;
-    buf_fini(&json);
-    return is_referred;
+    return strstr(json.data, "\"is_referred\":1") != NULL;
 }
 
 static void test_staff_see_a_referral_also_offline(struct stage *s)
@@ -347,7 +344,7 @@ static void test_staff_see_a_referral_also_offline(struct stage *s)
 
 static void test_a_duplicate_shares_the_referral(struct stage *s)
 {
-    struct buf json = {0};
+    SCOPED_BUF json = {0};
     CHECK_INT(merge(s, s->b, s->a), REASON_NONE);
     CHECK_INT(
         work(&s->world, &s->head, OP_REFUSE, s->a, text_get(LANG_ZH, ready_words(OP_REFUSE, 0)))
@@ -357,7 +354,6 @@ static void test_a_duplicate_shares_the_referral(struct stage *s)
     CHECK(strstr(told(s, s->world.kiosks[0].store, s->b), "\"kind\":\"refer\""));
     CHECK(matter_put(hub_of(s), &s->head.member, s->b, &json));
     CHECK(strstr(json.data, "\"kind\":\"refer\""));
-    buf_fini(&json);
 }
 
 static void test_another_kind_keeps_the_promise_and_the_days(struct stage *s)
@@ -482,13 +478,12 @@ static void test_the_party_hears_only_what_a_neighbour_changes(struct stage *s)
 
 static bool offers_done(struct stage *s, const char *ticket)
 {
-    struct buf json = {0};
+    SCOPED_BUF json = {0};
     CHECK(matter_put(s->world.kiosks[0].store, &s->head.member, ticket, &json));
     const char *moves = strstr(json.data, "\"moves\":");
     bool offers = strstr(moves, "done") != NULL;
     CHECK(strstr(moves, "agree") != NULL && offers == (strstr(moves, "refuse") != NULL) &&
           offers == (strstr(moves, "transfer") != NULL));
-    buf_fini(&json);
     return offers;
 }
 

@@ -1,6 +1,7 @@
 /* The terms of request.h and request_sql.h agree, and all readers of requests use them. */
 #include <stdio.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/request.h"
 #include "core/domain/request_sql.h"
@@ -52,8 +53,8 @@ static void test_every_state(struct world *world)
 /* `with` is who has it, or NULL if it is closed. */
 static void check_row(struct store *store, const char *ticket, const char *with)
 {
-    struct arena arena = {0};
-    struct buf json = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF json = {0};
     struct ticket_view view = {0};
     char kiosk[KIOSK_ID_SIZE];
     CHECK(query_ticket_json(store, ticket, &json, kiosk));
@@ -82,8 +83,6 @@ static void check_row(struct store *store, const char *ticket, const char *with)
         limit.began_at);
     CHECK_INT(HOLDS(store, REQUEST_IS_OPEN_AT("r.closed_at"), ticket), with != NULL);
     CHECK(HOLDS(store, REQUEST_IS_OPEN_AT("r.closed_at - 1"), ticket));
-    buf_fini(&json);
-    arena_fini(&arena);
 }
 
 static void move(struct world *world, const char *ticket, enum op_kind kind, const char *more,
@@ -131,23 +130,21 @@ static void check_readers(struct request_reader *reader, const char *ticket, ins
 {
     struct request_summary summary = {0};
     struct gauges gauges = {0};
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     CHECK(request_summary_read(reader, ticket, &summary));
     CHECK_INT(summary.due_at, due_at);
     CHECK(matter_put(reader->store, reader->member, ticket, &text));
-    json_t *matter = json_loads(text.data, 0, NULL);
+    json_auto_t *matter = json_loads(text.data, 0, NULL);
     CHECK_INT(row_int(matter, "due_at"), due_at);
     CHECK_INT((int64_t)request_list_find_overdue(reader, &(struct request_filter){0}).n, overdue);
     CHECK_INT(gauges_read(reader->store, reader->now, &gauges), OK);
     CHECK_INT(gauges.overdue_requests, overdue);
-    json_decref(matter);
-    buf_fini(&text);
 }
 
 static void test_a_concern(struct world *world)
 {
     char concern[TICKET_SIZE], other[TICKET_SIZE];
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct member li = {.id = "li", .station = "demo", .role = MEMBER_HEAD, .grids = "g1"};
     instant answer_by = world->clock.wall + HOUR_S, settle_by = world->clock.wall + 7 * DAY_S;
     struct request_reader reader = {
@@ -170,24 +167,21 @@ static void test_a_concern(struct world *world)
     check_readers(&reader, concern, world->clock.wall + HOUR_S, 0);
     fixture_publish_changed(world->hub.store, 3, NULL, NULL, "," FORM("voice", "168", ""));
     check_readers(&reader, concern, settle_by, 0);
-    arena_fini(&arena);
 }
 
 /* The desk's list is limited, and an unanswered concern must not be the one that is left out. */
 static void test_a_long_list(struct world *world)
 {
     char concern[TICKET_SIZE], other[TICKET_SIZE];
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     for (int i = 0; i < MATTERS_MAX; i++) {
         CHECK(world_file(&world->kiosks[0], other).code != VERDICT_REFUSED);
     }
     file_as(world, "voice", "", "", concern);
     struct member li = {.id = "li", .station = "demo"};
     CHECK_INT(matter_put_open(world->hub.store, &li, &text).open, 1);
-    json_t *list = json_loads(text.data, 0, NULL);
+    json_auto_t *list = json_loads(text.data, 0, NULL);
     CHECK_STR(row_text(json_array_get(list, 0), "ticket"), concern);
-    json_decref(list);
-    buf_fini(&text);
 }
 
 int main(void)

@@ -5,6 +5,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/common.h"
 #include "core/i18n/ready.h"
@@ -45,7 +46,7 @@ static bool files_have(struct stage *s, const char *text)
     bool has = false;
     DIR *folder = opendir(s->world.folder);
     for (struct dirent *entry; (entry = readdir(folder)) != NULL;) {
-        struct buf bytes = {0};
+        SCOPED_BUF bytes = {0};
         char part[4096];
         FILE *file = fopen(arena_printf(&s->arena, "%s/%s", s->world.folder, entry->d_name), "rb");
         for (size_t len; file != NULL && (len = fread(part, 1, sizeof part, file)) > 0;) {
@@ -58,7 +59,6 @@ static bool files_have(struct stage *s, const char *text)
         if (file != NULL) {
             (void)fclose(file);
         }
-        buf_fini(&bytes);
     }
     closedir(folder);
     return has;
@@ -67,11 +67,10 @@ static bool files_have(struct stage *s, const char *text)
 /* The ticket's last event, as the holder of its slip is told it. */
 static struct ticket_event told(struct stage *s, struct store *store, const struct hub_keys *keys)
 {
-    struct buf json = {0};
+    SCOPED_BUF json = {0};
     struct ticket_view view = {0};
     CHECK(query_ticket_opened_json(store, keys, s->ticket, &json, NULL));
     CHECK_INT(ticket_view_parse(json.data, &s->arena, &view), OK);
-    buf_fini(&json);
     return view.events[view.events_len - 1];
 }
 
@@ -95,21 +94,16 @@ static const char *last_note(struct stage *s, const json_t *matter)
 /* On the staff screen of a kiosk that is online. */
 static const char *read_by(struct stage *s, const struct clerk *clerk)
 {
-    json_t *answer = ask_sealed(&s->world, clerk, "matter", s->ticket, "");
-    const char *note = last_note(s, json_object_get(answer, "matter"));
-    json_decref(answer);
-    return note;
+    json_auto_t *answer = ask_sealed(&s->world, clerk, "matter", s->ticket, "");
+    return last_note(s, json_object_get(answer, "matter"));
 }
 
 static const char *read_offline_by(struct stage *s, const struct clerk *clerk)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     CHECK(matter_put(s->world.kiosks[0].store, &clerk->member, s->ticket, &text));
-    json_t *matter = json_loads(text.data, 0, NULL);
-    const char *note = last_note(s, matter);
-    json_decref(matter);
-    buf_fini(&text);
-    return note;
+    json_auto_t *matter = json_loads(text.data, 0, NULL);
+    return last_note(s, matter);
 }
 
 static void move(struct stage *s, enum op_kind kind, const char *words)

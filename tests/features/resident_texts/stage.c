@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/domain/number.h"
@@ -127,9 +128,9 @@ void submit(struct stage *s, enum op_kind kind, const char *body, const struct e
 const char *visit(struct stage *s, enum op_kind kind, const char *members, const char *phone,
                   const char *choice)
 {
-    struct buf personal = {0};
+    SCOPED_BUF personal = {0};
     struct envelope envelope = {0};
-    unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = NULL;
     char *ticket = arena_alloc(&s->arena, TICKET_SIZE);
     number_make(1, ++s->tickets, ticket);
     buf_printf(&personal, "{\"phone\":\"%s\",\"notify\":\"%s\"}", phone, choice);
@@ -138,8 +139,6 @@ const char *visit(struct stage *s, enum op_kind kind, const char *members, const
               OK);
     envelope.erase_days = 30;
     submit(s, kind, arena_printf(&s->arena, "{\"ticket\":\"%s\",%s}", ticket, members), &envelope);
-    free(box);
-    buf_fini(&personal);
     return ticket;
 }
 

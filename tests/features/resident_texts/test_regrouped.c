@@ -1,4 +1,5 @@
 /* The texts that residents get after staff have merged their requests, or changed the kind. */
+#include "base/scope.h"
 #include "core/store/records/query.h"
 #include "features/jobs/job.h"
 #include "features/requests/agreed.h"
@@ -97,11 +98,10 @@ static void test_another_kind_is_announced(struct stage *s)
 
 static bool slip_shows_visit(struct stage *s, const char *ticket)
 {
-    struct buf json = {0};
+    SCOPED_BUF json = {0};
     struct ticket_view view = {0};
     CHECK(query_ticket_json(s->store, ticket, &json, NULL));
     CHECK_INT(ticket_view_parse(json.data, &s->arena, &view), OK);
-    buf_fini(&json);
     return view.agreed_at != 0;
 }
 

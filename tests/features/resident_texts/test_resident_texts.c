@@ -1,6 +1,7 @@
 /* What residents are sent. */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/pages/ledger.h"
@@ -216,13 +217,11 @@ static const char *agree_visit(struct stage *s, const char *phone, const char *c
 static bool is_reminded(struct stage *s)
 {
     struct member wang;
-    struct buf out = {0};
+    SCOPED_BUF out = {0};
     CHECK(member_find(s->store, "wang", &wang));
     struct ledger_asker asker = {s->store, &s->world.hub.keys, &wang, s->world.clock.wall, LANG_EN};
     ledger_put_reminders(&asker, "demo", &out);
-    bool is_shown = strstr(out.data, "Not delivered") != NULL;
-    buf_fini(&out);
-    return is_shown;
+    return strstr(out.data, "Not delivered") != NULL;
 }
 
 static void test_staff_learn_of_an_undelivered_visit(struct stage *s)
@@ -244,11 +243,10 @@ static void delay(struct stage *s, const char *ticket, int days)
 
 static instant agreed_on_page(struct stage *s, const char *ticket)
 {
-    struct buf json = {0};
+    SCOPED_BUF json = {0};
     struct ticket_view view = {0};
     CHECK(query_ticket_json(s->store, ticket, &json, NULL));
     CHECK_INT(ticket_view_parse(json.data, &s->arena, &view), OK);
-    buf_fini(&json);
     return view.agreed_at;
 }
 
@@ -507,10 +505,10 @@ static void test_loans_that_fall_due(struct stage *s)
 /* A loan at the PC has no kiosk that would tell its station. */
 static void test_a_loan_at_the_pc(struct stage *s)
 {
-    struct buf personal = {0};
+    SCOPED_BUF personal = {0};
     struct envelope envelope = {0};
     struct verdict verdict;
-    unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = NULL;
     char ticket[TICKET_SIZE];
     number_make(NUMBER_OF_HUB, 1, ticket);
     buf_puts(&personal, "{\"phone\":\"" MOBILE "\"}");
@@ -525,8 +523,6 @@ static void test_a_loan_at_the_pc(struct stage *s)
     CHECK_INT(store_submit(s->store, OP_LEND, body, &envelope, &context, NULL, &verdict), OK);
     CHECK_STR(send_at(s, at(2, 16)), "text " MOBILE " loan_due 轮椅 11月27日 23:59");
     CHECK_INT(world_int(s->store, "SELECT count(*) FROM notification WHERE station = 'demo'"), 1);
-    free(box);
-    buf_fini(&personal);
 }
 
 int main(void)

@@ -3,6 +3,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
@@ -37,13 +38,10 @@ static size_t count_rows(struct stage *s, const char *member)
 static const char *ask_desk(struct stage *s, const char *question)
 {
     struct desk desk = make_desk(s, "wang");
-    struct buf out = {0};
-    json_t *json = json_loads(question, 0, NULL);
+    SCOPED_BUF out = {0};
+    json_auto_t *json = json_loads(question, 0, NULL);
     desk_answer(&desk, json, &out);
-    const char *answer = arena_strdup(&s->arena, out.data);
-    json_decref(json);
-    buf_fini(&out);
-    return answer;
+    return arena_strdup(&s->arena, out.data);
 }
 
 static const char *read_list(struct stage *s)
@@ -289,10 +287,8 @@ static bool may_open(struct stage *s, const char *member, const char *ticket)
 
 static size_t count_own_calls(struct stage *s, const char *member)
 {
-    struct concerned_row *rows = NULL;
-    size_t n = guest_list_own_calls(s->store, member, s->world.clock.wall, &rows);
-    free(rows);
-    return n;
+    SCOPED_FREE struct concerned_row *rows = NULL;
+    return guest_list_own_calls(s->store, member, s->world.clock.wall, &rows);
 }
 
 /* A greeter may open only her own requests. A kiosk hands all over, and a browser each row. */
@@ -354,10 +350,9 @@ static void test_whoever_was_told_done_hears_of_a_reopening(struct stage *s)
 static size_t count_anew(struct stage *s, const char *member)
 {
     struct desk desk = make_desk(s, member);
-    struct concerned_row *rows = NULL;
+    SCOPED_FREE struct concerned_row *rows = NULL;
     size_t n = guest_changed(s->store, desk.member.station, desk.now, &rows);
     n = guest_count_people(rows, guest_keep_untold(s->store, &desk.member, rows, n));
-    free(rows);
     return n;
 }
 

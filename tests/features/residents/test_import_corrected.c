@@ -2,6 +2,7 @@
  * doubles a resident nor brings her back. */
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/pages/ledger.h"
 #include "features/data_rights/erase.h"
@@ -123,13 +124,12 @@ static void erase(struct scene *s, const struct person *person)
                                .arena = &s->arena};
     struct rights_found found;
     struct rights_erased erased;
-    struct buf plan = {0};
+    SCOPED_BUF plan = {0};
     CHECK_INT(rights_find(&call, &contact_cost_least,
                           &(struct rights_subject){person->id, "", "", ""}, &found),
               OK);
     rights_put_plan(&found, &plan);
     CHECK_INT(rights_erase(s->hub, "wang", "demo", plan.data, &erased), OK);
-    buf_fini(&plan);
     pass(s, 1);
 }
 

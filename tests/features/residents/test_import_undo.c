@@ -1,6 +1,7 @@
 /* Imports that are written in slices, interrupted, finished and undone. */
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "features/residents/details.h"
 #include "features/residents/enter.h"
@@ -156,7 +157,7 @@ static void test_undo_keeps_the_work_of_staff(void)
 static void test_interrupted_import(void)
 {
     struct scene s = {0};
-    struct buf table = {0};
+    SCOPED_BUF table = {0};
     struct import_run run;
     begin(&s);
     buf_puts(&table, HEADER);
@@ -178,7 +179,6 @@ static void test_interrupted_import(void)
     CHECK_INT(undo(&s, NULL), REASON_NONE);
     CHECK_INT(world_int(s.hub, RESIDENTS), 1);
     CHECK_INT(world_int(s.hub, SEALED), 1);
-    buf_fini(&table);
     end(&s);
 }
 
@@ -219,7 +219,7 @@ static void test_a_step_does_not_read_the_register(void)
 {
     enum { ROWS = 200 };
     struct scene s = {0};
-    struct buf table = {0};
+    SCOPED_BUF table = {0};
     begin(&s);
     import(&s, HEADER "Ann,east 1\n");
     int64_t few = count_idle_steps(&s);
@@ -230,7 +230,6 @@ static void test_a_step_does_not_read_the_register(void)
     import(&s, table.data);
     CHECK_INT(world_int(s.hub, RESIDENTS), ROWS + 1);
     CHECK(few > 0 && count_idle_steps(&s) < few + ROWS);
-    buf_fini(&table);
     end(&s);
 }
 

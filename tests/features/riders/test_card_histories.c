@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/pages/form.h"
 #include "core/store/envelopes/open_envelope.h"
@@ -506,31 +507,28 @@ static void act_and_restore(struct stage *s)
 
 static void check_details(struct stage *s, int64_t op, const char *phone, const char *door)
 {
-    json_t *details = envelope_open(s->world.hub.store, &s->world.hub.keys, op, NULL);
+    json_auto_t *details = envelope_open(s->world.hub.store, &s->world.hub.keys, op, NULL);
     const char *shown = json_string_value(
         json_array_get(json_object_get(json_object_get(details, "shown"), "door"), 1));
     CHECK_STR(row_text(details, "phone"), phone);
     CHECK_STR(row_text(json_object_get(json_object_get(details, "fields"), "door"), "words"), door);
     CHECK_STR(shown != NULL ? shown : "", door);
-    json_decref(details);
 }
 
 /* Counts the rows on all pages that the list leads to, by what they need. */
 static void count_rows(struct stage *s, const struct card_model *card, size_t *counts)
 {
     for (int64_t page = 0, next = 1; next > 0 && page < RECORDS_MAX; page++) {
-        struct buf text = {0};
+        SCOPED_BUF text = {0};
         rider_put_reports(s->world.hub.store, &s->world.hub.keys, card->id, page,
                           s->world.clock.wall, &text);
-        json_t *answer = json_loads(text.data, 0, NULL);
+        json_auto_t *answer = json_loads(text.data, 0, NULL);
         const json_t *rows = json_object_get(answer, "reports");
         for (size_t i = 0; i < json_array_size(rows); i++) {
             counts[row_int(json_array_get(rows, i), "needs")]++;
         }
         CHECK(strstr(text.data, "Bring ID") == NULL);
         next = row_int(answer, "next");
-        json_decref(answer);
-        buf_fini(&text);
     }
 }
 
@@ -572,7 +570,7 @@ static void check_model(struct stage *s)
 {
     struct store *hub = s->world.hub.store;
     for (const struct card_model *card = s->cards; card < s->cards + s->cards_n; card++) {
-        struct buf seen = {0};
+        SCOPED_BUF seen = {0};
         rider_put_reports(hub, &s->world.hub.keys, card->id, 0, s->world.clock.wall, &seen);
         if (works(card)) {
             check_details(s, card_find_op(hub, card->id), card->phone, card->door);
@@ -583,7 +581,6 @@ static void check_model(struct stage *s)
             check_details(s, card_find_op(hub, card->id), "", "");
             CHECK_STR(seen.data, "{}");
         }
-        buf_fini(&seen);
     }
     for (const struct errand_model *one = s->errands; one < s->errands + s->errands_n; one++) {
         if (!one->is_unsent) {

@@ -1,4 +1,5 @@
 /* One pass over the content finds what a search for each name finds. */
+#include "base/scope.h"
 #include "features/roster/named_texts.h"
 #include "lib/db/db.h"
 #include "support/check.h"
@@ -22,7 +23,7 @@ int main(void)
     char folder[FOLDER_SIZE];
     struct test_clock clock = {.wall = TEST_NOW};
     struct env env = fixture_env(&clock);
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     folder_make(folder);
     struct store *store = fixture_open(folder, "hub.db", STORE_HUB, &env);
     db_run(store_db(store), "DELETE FROM content", "");
@@ -34,7 +35,6 @@ int main(void)
     CHECK_STR(list_ids(store, (const char *[]){"欧阳小明", "周红梅"}, 2, &arena), "15");
     CHECK_STR(list_ids(store, (const char *[]){"Officer Sun", "Li", "王芳"}, 3, &arena), "34");
     CHECK_STR(list_ids(store, NULL, 0, &arena), "");
-    arena_fini(&arena);
     store_close(store);
     fixture_remove(folder);
     return check_done();

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/pages/ledger.h"
 #include "lib/sqlite/db.h"
@@ -135,15 +136,13 @@ bool push(struct stage *stage, const char *values, instant ago)
 bool shows(struct stage *stage, const struct clerk *clerk, const char *path, const char *text)
 {
     struct ledger_place *place = arena_alloc(&stage->arena, sizeof *place);
-    struct buf out = {0};
+    SCOPED_BUF out = {0};
     struct ledger_asker asker = {stage->hub, &stage->world.hub.keys, &clerk->member,
                                  stage->world.clock.wall, LANG_EN};
     *place = (struct ledger_place){.typed = {{"code", "d2"}}};
     CHECK(str_copy(place->path, sizeof place->path, path));
     struct ledger_page page = ledger_make(&asker, place, &stage->arena);
-    bool has = ledger_page_put(&page, &out) && strstr(out.data, text) != NULL;
-    buf_fini(&out);
-    return has;
+    return ledger_page_put(&page, &out) && strstr(out.data, text) != NULL;
 }
 
 int64_t count_alarms(struct stage *stage)

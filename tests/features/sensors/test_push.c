@@ -1,5 +1,6 @@
 /* Reading the platforms' messages. */
 #include "base/buf.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "features/sensors/push.h"
 #include "support/check.h"
@@ -27,10 +28,10 @@ static void test_onenet(void)
          1800000000},
     };
     const struct sensor_event smoke = {.field = "smoke", .is = "1"};
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct sensor_push parsed;
-        struct buf body = {0};
+        SCOPED_BUF body = {0};
         buf_puts(&body, "{\"time\":1800000000000,\"msg\":");
         buf_put_json(
             &body,
@@ -42,9 +43,7 @@ static void test_onenet(void)
         CHECK(str_equal(parsed.device, "d1") && parsed.is_offline == cases[i].is_offline);
         CHECK(sensor_push_matches(&parsed, &smoke) == cases[i].is_smoke);
         CHECK_INT(parsed.at, cases[i].at);
-        buf_fini(&body);
     }
-    arena_fini(&arena);
 }
 
 static void test_odd_values_do_not_hide_an_alarm(void)
@@ -53,13 +52,12 @@ static void test_odd_values_do_not_hide_an_alarm(void)
         "{\"deviceId\":861234567890123,\"timestamp\":1799999001234,\"payload\":"
         "{\"iccid\":89860012345678901234,\"state\":\"fire\\u0000\\u0000\"}}";
     const struct sensor_event fire = {.field = "state", .is = "fire"};
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct sensor_push parsed;
     CHECK(sensor_push_parse(SENSOR_AEP, body, sizeof body - 1, &arena, &parsed) == NULL);
     CHECK_STR(parsed.device, "861234567890123");
     CHECK_INT(parsed.at, 1799999001);
     CHECK(sensor_push_matches(&parsed, &fire));
-    arena_fini(&arena);
 }
 
 int main(void)

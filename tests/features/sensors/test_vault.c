@@ -252,11 +252,10 @@ static void test_the_key_is_not_wrapped_for_a_warden(void)
     /* The kiosk drops a reader whom it does not know, so the hub's answer is checked too. */
     db_script(store_db(get_kiosk(&stage)), "UPDATE vault_key SET is_old = 1");
     CHECK(vault_ask_anew(get_kiosk(&stage), &key, &question));
-    json_t *asked = json_loads(question.data, 0, NULL);
+    json_auto_t *asked = json_loads(question.data, 0, NULL);
     CHECK(vault_answer_anew(stage.hub, &stage.world.hub.keys, "demo", asked, &answer));
     CHECK(names_reader(&answer, &novice));
     CHECK(!names_reader(&answer, &warden));
-    json_decref(asked);
     buf_fini(&question);
     buf_fini(&answer);
     stop(&stage);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/copy.h"
 #include "core/content/export/export.h"
@@ -50,7 +51,7 @@ static struct uploaded_picture upload(struct scene *scene, char shade)
     struct uploaded_picture picture = {.width_px = WIDTH_PX, .height_px = HEIGHT_PX};
     struct store *hub = scene->world.hub.store;
     struct packed_picture packed;
-    struct buf jpeg = {0};
+    SCOPED_BUF jpeg = {0};
     picture_encode_jpeg(&pixels, 90, &jpeg);
     CHECK_INT(upload_pack(jpeg.data, jpeg.len, WIDTH_PX, &packed), UPLOAD_PACKED);
     hash_name(packed.bytes.data, packed.bytes.len, picture.hash);
@@ -58,7 +59,6 @@ static struct uploaded_picture upload(struct scene *scene, char shade)
     uploads_put(hub, &picture, packed.bytes.data, packed.bytes.len, scene->world.clock.wall);
     CHECK_INT(store_commit(hub), OK);
     buf_fini(&packed.bytes);
-    buf_fini(&jpeg);
     picture_fini(&pixels);
     return picture;
 }
@@ -66,10 +66,10 @@ static struct uploaded_picture upload(struct scene *scene, char shade)
 /* Puts the page into the draft, and leads to the review page. */
 static void put_page(struct scene *scene, const struct uploaded_picture *picture)
 {
-    json_t *page = json_pack("{s:s, s:s, s:[{s:s, s:s}], s:{s:s, s:s, s:i, s:i}}", "name", "花园",
-                             "icon", "tree", "sections", "heading", "位置", "body", "在后院",
-                             "photo", "name", "花坛", "picture", picture->hash, "width",
-                             picture->width_px, "height", picture->height_px);
+    json_auto_t *page = json_pack("{s:s, s:s, s:[{s:s, s:s}], s:{s:s, s:s, s:i, s:i}}", "name",
+                                  "花园", "icon", "tree", "sections", "heading", "位置", "body",
+                                  "在后院", "photo", "name", "花坛", "picture", picture->hash,
+                                  "width", picture->width_px, "height", picture->height_px);
     (void)editor_page(&scene->editor);
     struct object_result result = objects_put(
         scene->editor.studio,
@@ -78,7 +78,6 @@ static void put_page(struct scene *scene, const struct uploaded_picture *picture
     CHECK_STR(result.errors > 0 ? result.problems[0].text : "", "");
     scene->page = result.id;
     editor_do(&scene->editor, "@daily review");
-    json_decref(page);
 }
 
 static void publish(struct scene *scene, const struct uploaded_picture *picture)
@@ -93,9 +92,9 @@ static void check_kiosks_show(struct scene *scene, const struct uploaded_picture
 {
     station_settle(&scene->world);
     for (int i = 0; i < scene->world.kiosks_len; i++) {
-        json_t *copy = station_content(&scene->world, i, "demo");
+        json_auto_t *copy = station_content(&scene->world, i, "demo");
         const char *photo = json_word(copy_object(copy, "page", scene->page), "photo");
-        struct buf bytes = {0};
+        SCOPED_BUF bytes = {0};
         char hash[HASH_NAME_SIZE];
         int64_t size = 0;
         CHECK_STR(json_word(copy_object(copy, "photo", photo), "picture"), picture->hash);
@@ -103,8 +102,6 @@ static void check_kiosks_show(struct scene *scene, const struct uploaded_picture
                           &bytes, &size));
         hash_name(bytes.data, bytes.len, hash);
         CHECK_STR(hash, picture->hash);
-        buf_fini(&bytes);
-        json_decref(copy);
     }
 }
 

@@ -1,5 +1,6 @@
 /* Compares the product with the model. */
 #include "base/buf.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/domain/booking_status.h"
@@ -111,8 +112,8 @@ void checks_compare_sessions(struct history *h)
 static const char *describe_day(struct history *h, int day)
 {
     struct store *hub = h->world.hub.store;
-    struct arena arena = {0};
-    struct buf text = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF text = {0};
     struct coming_session *listed = NULL;
     struct guest_row row;
     instant from = history_instant(day * DAY);
@@ -143,10 +144,7 @@ static const char *describe_day(struct history *h, int day)
         }
     }
     history_count(h, SEEN_PAST, has_tickets && h->past[day] != NULL);
-    const char *kept = arena_strdup(&h->arena, text.data);
-    buf_fini(&text);
-    arena_fini(&arena);
-    return kept;
+    return arena_strdup(&h->arena, text.data);
 }
 
 void checks_compare_past(struct history *h)

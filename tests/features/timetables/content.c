@@ -233,8 +233,8 @@ static json_t *make_programme(int programme)
 static struct content_file make_station(struct history *h, int first)
 {
     const char *id = content_station(first);
-    json_t *series = json_pack("[oo]", make_programme(first), make_programme(first + EVENING));
-    json_t *rooms = json_pack("[o]", make_programme(first + ROOM));
+    json_auto_t *series = json_pack("[oo]", make_programme(first), make_programme(first + EVENING));
+    json_auto_t *rooms = json_pack("[o]", make_programme(first + ROOM));
     char *texts[] = {json_dumps(series, 0), json_dumps(rooms, 0)};
     const char *text = arena_printf(
         &h->arena,
@@ -248,8 +248,6 @@ static struct content_file make_station(struct history *h, int first)
         id, id, texts[0], texts[1]);
     free(texts[0]);
     free(texts[1]);
-    json_decref(series);
-    json_decref(rooms);
     return (struct content_file){arena_printf(&h->arena, "%s/all.yaml", id), id, text,
                                  strlen(text)};
 }

@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "features/updates/security_updates.h"
 #include "support/check.h"
 #include "support/folder.h"
@@ -19,7 +20,7 @@ enum { NOW = 1800000000 };
 
 static void put_file(const char *root, const char *name, const char *text, int days_ago)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char *path = arena_printf(&arena, "%s/%s", root, name);
     for (char *slash = path + strlen(root); (slash = strchr(slash + 1, '/')) != NULL;) {
         *slash = '\0';
@@ -29,7 +30,6 @@ static void put_file(const char *root, const char *name, const char *text, int d
     const struct timespec at = {.tv_sec = NOW - days_ago * (instant)DAY_S};
     CHECK_INT(file_replace(path, text, strlen(text), 0644), OK);
     CHECK_INT(utimensat(AT_FDCWD, path, (struct timespec[]){at, at}, 0), 0);
-    arena_fini(&arena);
 }
 
 static int remove_entry(const char *path, const struct stat *info, int kind, struct FTW *walk)

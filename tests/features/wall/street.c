@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/pages/ledger.h"
@@ -168,7 +169,7 @@ bool street_reminds(struct street *s, const char *text)
 
 int64_t street_count(struct street *s, enum measure measure, const char *of)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     instant now = s->world.clock.wall;
     struct figure figure = {.id = "f",
                             .station = "demo",
@@ -179,6 +180,5 @@ int64_t street_count(struct street *s, enum measure measure, const char *of)
     struct amount amount = count_amount(count_begin(s->store, NULL, "demo", now, &arena), &figure,
                                         months_around(day_of_instant(now), A_MONTH), WHOLE_STATION);
     CHECK(amount.is_known);
-    arena_fini(&arena);
     return amount.n;
 }

@@ -1,6 +1,7 @@
 /* The OpenAPI file and the code have the same operations, rights, parameters and error codes. */
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/field_range.h"
 #include "core/store/body.h"
@@ -26,7 +27,7 @@ static void check_operation(const json_t *file, const json_t *operation,
 {
     size_t i = 0;
     const json_t *parameter = NULL;
-    struct buf names = {0};
+    SCOPED_BUF names = {0};
     buf_puts(&names, "");
     json_array_foreach(json_object_get(operation, "parameters"), i, parameter)
     {
@@ -39,7 +40,6 @@ static void check_operation(const json_t *file, const json_t *operation,
     CHECK_STR(names.data, endpoint->parameters);
     CHECK_STR(row_text(operation, "x-right"),
               endpoint->right >= 0 ? api_right_word((enum api_right)endpoint->right) : "");
-    buf_fini(&names);
 }
 
 /* Removes each operation that the code has. */
@@ -93,11 +93,10 @@ static void test_limits(const json_t *file)
 
 int main(void)
 {
-    json_t *file = json_loads(api_openapi_text, JSON_REJECT_DUPLICATES, NULL);
+    json_auto_t *file = json_loads(api_openapi_text, JSON_REJECT_DUPLICATES, NULL);
     CHECK_STR(row_text(json_array_get(json_object_get(file, "servers"), 0), "url"), API_ROOT);
     test_operations(file);
     test_error_codes(file);
     test_limits(file);
-    json_decref(file);
     return check_done();
 }

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <sys/wait.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "hub/preview/previews.h"
 #include "support/check.h"
@@ -64,11 +65,8 @@ static enum preview_outcome report(struct stage *stage, const char *input)
 {
     char key[PREVIEW_KEY_SIZE];
     struct preview_bytes bytes;
-    struct arena arena = {0};
-    enum preview_outcome outcome =
-        previews_report(stage->previews, "li", input, key, &arena, &bytes);
-    arena_fini(&arena);
-    return outcome;
+    SCOPED_ARENA arena = {0};
+    return previews_report(stage->previews, "li", input, key, &arena, &bytes);
 }
 
 static void test_a_failure_is_named_and_not_remembered(void)

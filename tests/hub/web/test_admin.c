@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/fleet/manage.h"
 #include "core/migrations/migrations.h"
@@ -188,7 +189,7 @@ static bool has_watch(struct stage *stage, struct html *page, const char *cookie
 static void test_ending_closes_her_browser(void)
 {
     static struct stage stage;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct browser hers;
     begin(&stage);
     sign_in_new(&stage, &hers, "demo", "zhao", MEMBER_OFFICER);
@@ -205,7 +206,6 @@ static void test_ending_closes_her_browser(void)
     look(&stage.head, "");
     CHECK(is_at_desk(&stage.head));
     close_browser(&hers);
-    arena_fini(&arena);
     end(&stage);
 }
 
@@ -381,7 +381,7 @@ static void test_kiosks(void)
 {
     static struct stage stage;
     struct browser *head = &stage.head;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char second[KIOSK_ID_SIZE];
     begin(&stage);
     struct world *world = &stage.home.world;
@@ -430,7 +430,6 @@ static void test_kiosks(void)
     follow(head);
     CHECK(strstr(head->html, "--enroll") == NULL);
     CHECK_INT(kiosk_tokens_count_open(stage.hub, "demo", world->clock.wall), 0);
-    arena_fini(&arena);
     end(&stage);
 }
 

@@ -1,6 +1,7 @@
 /* Requests that are too long, and pages that outgrow their memory. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "hub/web/browser.h"
 #include "lib/sqlite/db.h"
@@ -22,7 +23,7 @@ static void test_addresses(struct browser *head)
 /* Each of its steps was tried in turn, and all attempts together filled the arena. */
 static void test_meaningless_path(struct browser *head)
 {
-    struct buf path = {0};
+    SCOPED_BUF path = {0};
     buf_puts(&path, "/ledger/none");
     for (int i = 0; i < 120; i++) {
         buf_puts(&path, "/x");
@@ -31,7 +32,6 @@ static void test_meaningless_path(struct browser *head)
     look(head, path.data);
     CHECK_INT(head->status, 200);
     head->memory_most = 0;
-    buf_fini(&path);
 }
 
 static size_t add_links(const char *html, char links[LINKS_MAX][LINK_SIZE], size_t n)

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/i18n/msg/care.h"
@@ -44,7 +45,7 @@ static void add_officer(struct stage *stage, const char *id, const char *grids,
                         struct browser *browser, char *badge)
 {
     struct member member = {.role = MEMBER_OFFICER, .station = "demo"};
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     struct verdict verdict;
     const struct env *env = &stage->home.world.hub.env;
     struct apply_context context = {.arrived_at = stage->home.world.clock.wall, .by_staff = true};
@@ -55,7 +56,6 @@ static void add_officer(struct stage *stage, const char *id, const char *grids,
     CHECK_INT(member_lock(env, badge, pin, &contact_cost_least, &member), OK);
     member_put_body(&member, &body);
     CHECK_INT(store_submit(stage->hub, OP_MEMBER, body.data, NULL, &context, NULL, &verdict), OK);
-    buf_fini(&body);
     *browser = (struct browser){.home = &stage->home};
     sign_in(browser, badge, pin);
     look(browser, "");
@@ -286,14 +286,13 @@ static void look_at_photo(struct browser *browser, const char *id)
 static void test_only_a_request_takes_photos(void)
 {
     static struct stage stage;
-    struct buf form = {0};
+    SCOPED_BUF form = {0};
     begin(&stage);
     look(&stage.liu, "");
     add_part(&form, "token", stage.liu.token, strlen(stage.liu.token));
     buf_puts(&form, "--edge--\r\n");
     ask(&stage.liu, "/photos/in", form.data, NULL);
     CHECK_INT(stage.liu.status, 403);
-    buf_fini(&form);
     end(&stage);
 }
 
@@ -315,11 +314,10 @@ static void test_a_form_with_photos(void)
     settle(&stage, &stage.liu, "p-pp", ENTRY);
     CHECK_STR(world_state(stage.hub, stage.home.ticket), "done");
     CHECK_INT(count_photos(&stage), 3);
-    struct buf told = {0};
+    SCOPED_BUF told = {0};
     CHECK(query_ticket_opened_json(stage.hub, &stage.home.world.hub.keys, stage.home.ticket, &told,
                                    NULL));
     CHECK(strstr(told.data, "\"A&B=C\"") != NULL);
-    buf_fini(&told);
     CHECK_INT(world_int(stage.hub, "SELECT count(*) FROM ticket_event WHERE kind = 'done'"), 1);
     world_settle(&stage.home.world);
     CHECK_INT(world_int(stage.hub, "SELECT count(*) FROM feed f, op o WHERE o.kind = 'photo'"
@@ -342,7 +340,7 @@ static void pass_days(struct stage *stage, int days)
 static void test_who_sees_a_photo_and_for_how_long(void)
 {
     static struct stage stage;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct request_photo *photos = NULL;
     struct browser greeter = {.home = &stage.home};
     char page[64];
@@ -382,7 +380,6 @@ static void test_who_sees_a_photo_and_for_how_long(void)
     sign_in_again(&stage, 0);
     look_at_photo(&stage.liu, photos[0].id);
     CHECK_INT(stage.liu.status, 404);
-    arena_fini(&arena);
     close_browser(&greeter);
     end(&stage);
 }
@@ -405,7 +402,7 @@ static void expect_photo(struct browser *browser, const struct request_photo *ph
 static void test_a_confidential_request_gives_nothing_away(void)
 {
     static struct stage stage;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct request_photo *photos = NULL;
     struct test_kiosk *kiosk = &stage.home.world.kiosks[0];
     const char *ticket = stage.home.ticket;
@@ -433,7 +430,6 @@ static void test_a_confidential_request_gives_nothing_away(void)
     CHECK_INT(
         world_int(stage.hub, "SELECT count(*) FROM op WHERE kind = 'open' AND code = 'accepted'"),
         3);
-    arena_fini(&arena);
     end(&stage);
 }
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "base/buf.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/copy.h"
@@ -73,7 +74,7 @@ static const char *start_station(const char *name, const char *ticks)
 /* The published content of the current station, with the shared content except search words. */
 static json_t *read_content(void)
 {
-    struct arena scratch = {0};
+    SCOPED_ARENA scratch = {0};
     const struct content_row *rows = NULL;
     size_t n = 0, kept = 0;
     CHECK_INT(revision_read(home.world.hub.store, &scratch, &rows, &n), OK);
@@ -84,9 +85,7 @@ static json_t *read_content(void)
             own[kept++] = rows[i];
         }
     }
-    json_t *copy = copy_of_rows(own, kept);
-    arena_fini(&scratch);
-    return copy;
+    return copy_of_rows(own, kept);
 }
 
 static void open_programme(struct browser *browser, const char *key, const char *answers)
@@ -145,14 +144,13 @@ static void reach(const json_t *content, json_t *reached, const char *kind, cons
 static void reach_all(const json_t *content, json_t *reached, const char *kind, const char *key,
                       const char *word)
 {
-    json_t *all = copy_list(content, kind);
+    json_auto_t *all = copy_list(content, kind);
     for (size_t i = 0; i < json_array_size(all); i++) {
         const json_t *one = json_array_get(all, i);
         if (word[0] == '\0' || str_equal(json_word(one, key), word)) {
             reach(content, reached, kind, json_word(one, "id"));
         }
     }
-    json_decref(all);
 }
 
 static void tap(const json_t *content, json_t *reached, const json_t *tile)
@@ -169,14 +167,13 @@ static void tap(const json_t *content, json_t *reached, const json_t *tile)
     /* The whole catalogue lists the request forms too, and the pages that have a category. */
     if (str_equal(json_word(tile, "target"), "services") && json_word(tile, "ref")[0] == '\0') {
         reach_all(content, reached, "request", "", "");
-        json_t *pages = copy_list(content, "page");
+        json_auto_t *pages = copy_list(content, "page");
         for (size_t i = 0; i < json_array_size(pages); i++) {
             const json_t *page = json_array_get(pages, i);
             if (json_array_size(json_object_get(page, "also_in")) > 0) {
                 reach(content, reached, "page", json_word(page, "id"));
             }
         }
-        json_decref(pages);
     }
     reach(content, reached, json_word(tile, "target"), json_word(tile, "ref"));
 }
@@ -262,7 +259,7 @@ static void check_reachable(const char *key, const json_t *bare, json_t *content
 static void test_each_is_reachable_alone(void)
 {
     struct installer installer;
-    json_t *bare = read_content();
+    json_auto_t *bare = read_content();
     for (size_t i = 0; i < examples.programmes_len; i++) {
         installer_begin(&installer, &examples, station, bare);
         if (installer_has(&installer, &examples.programmes[i])) {
@@ -273,7 +270,6 @@ static void test_each_is_reachable_alone(void)
         check_reachable(examples.programmes[i].key, bare, addition.content);
         addition_fini(&addition);
     }
-    json_decref(bare);
 }
 
 /* The programmes in the draft, and the pages that showed them. */
@@ -290,7 +286,7 @@ static void publish_batch(struct batch *batch, const json_t *bare)
     json_t *object;
     look(&head, FORMAT("/studio/%s/review", station));
     publish();
-    json_t *content = read_content();
+    json_auto_t *content = read_content();
     const struct catalogue *catalogue = store_catalogue(home.world.hub.store);
     check_reachable(batch->last, bare, content);
     buf_append(&batch->pages, "", 1);
@@ -304,7 +300,6 @@ static void publish_batch(struct batch *batch, const json_t *bare)
             check_fail("%s never takes place", name);
         }
     }
-    json_decref(content);
     buf_fini(&batch->pages);
     *batch = (struct batch){0};
     take_back();
@@ -313,7 +308,7 @@ static void publish_batch(struct batch *batch, const json_t *bare)
 static void test_the_editor(bool is_all)
 {
     const char *sections = "";
-    json_t *bare = read_content();
+    json_auto_t *bare = read_content();
     struct batch batch = {0};
     struct installer installer;
     installer_begin(&installer, &examples, station, bare);
@@ -342,10 +337,8 @@ static void test_the_editor(bool is_all)
         batch.n++;
     }
     publish_batch(&batch, bare);
-    json_t *content = read_content();
+    json_auto_t *content = read_content();
     CHECK(json_equal(content, bare));
-    json_decref(content);
-    json_decref(bare);
 }
 
 /* One home screen has no room for all of them. */
@@ -355,7 +348,7 @@ static void test_the_wizard(void)
     for (size_t i = 0; i < examples.programmes_len; i++) {
         ticks[i >= 60] = FORMAT("%s&f.take.%s=1", ticks[i >= 60], examples.programmes[i].key);
     }
-    json_t *bare = read_content();
+    json_auto_t *bare = read_content();
     const char *first = station;
     for (size_t half = 0; half < 2; half++) {
         const char *name, *page = start_station(FORMAT("Half%zu", half), ticks[half] + 1);
@@ -375,22 +368,19 @@ static void test_the_wizard(void)
         json_decref(usual);
         json_decref(content);
     }
-    json_decref(bare);
 }
 
 /* ---- single cases ---- */
 
 static void test_a_programme_brings_only_its_own(void)
 {
-    json_t *before = read_content();
+    json_auto_t *before = read_content();
     open_programme(&head, "services.bp-sugar", answer("services.bp-sugar"));
     CHECK(says(&head, "东屋") && says(&head, "护士") && !says(&head, "免费"));
     CHECK(strstr(head.html, "上门") == NULL);
     add("services.bp-sugar");
-    json_t *after = read_content();
+    json_auto_t *after = read_content();
     CHECK_INT(json_object_size(after), json_object_size(before) + 1);
-    json_decref(before);
-    json_decref(after);
 
     add("teams.choir-group");
     open_programme(&head, "teams.dance-group", "");
@@ -535,7 +525,7 @@ int main(int argc, char **argv)
     test_the_editor(argc > 1 && str_equal(argv[1], "all"));
 
     const char *first = station;
-    json_t *before = read_content();
+    json_auto_t *before = read_content();
     test_the_wizard();
     (void)start_station("Second", "");
     test_repeats_and_rights();
@@ -544,10 +534,8 @@ int main(int argc, char **argv)
     test_a_change_from_an_old_page();
     test_retired_programme();
     station = first;
-    json_t *after = read_content();
+    json_auto_t *after = read_content();
     CHECK(json_equal(before, after));
-    json_decref(before);
-    json_decref(after);
     test_an_ended_tile_gives_way();
 
     close_browser(&head);

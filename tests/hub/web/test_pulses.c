@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <time.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/member.h"
 #include "features/emergency/alarm.h"
@@ -35,7 +36,7 @@ static void wait_at(struct pulses *pulses, struct browser *browser, struct waite
 {
     static struct counter_job job;
     struct store *hub = browser->home->world.hub.store;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct counter_answer answer;
     struct counter_request request = {
         .path = "/pulse",
@@ -49,7 +50,6 @@ static void wait_at(struct pulses *pulses, struct browser *browser, struct waite
     CHECK(answer.waits != NULL);
     atomic_store(&waiter->is_answered, false);
     pulses_hold(pulses, answer.waits, waiter);
-    arena_fini(&arena);
 }
 
 static void test_news(struct counter_world *home, struct pulses *pulses, struct browser *li,

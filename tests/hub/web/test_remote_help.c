@@ -6,6 +6,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/fleet/manage.h"
 #include "core/store/internal.h"
@@ -327,9 +328,8 @@ static void test_results_are_checked_and_deleted(void)
     talk(stage);
     CHECK(remote_agent_run(stage->agent, REMOTE_USE_NONE));
     for (int i = 0; i < 5; i++) { /* A proxy refuses the upload. */
-        struct buf report = {0};
+        SCOPED_BUF report = {0};
         CHECK(remote_agent_put_report(stage->agent, &report));
-        buf_fini(&report);
     }
     talk(stage);
     CHECK_STR(state_of(stage, REMOTE_SCREENSHOT), "not_sent");
@@ -347,11 +347,10 @@ static void report(struct stage *stage, const char *kiosk, const char *state)
     struct store *hub = stage->world->hub.store;
     struct remote_command command = {0};
     CHECK(remote_find_latest(hub, KIOSK, REMOTE_RESTART, &command));
-    json_t *body = json_pack("{ss ss}", "id", command.id, "state", state);
+    json_auto_t *body = json_pack("{ss ss}", "id", command.id, "state", state);
     CHECK_INT(store_begin(hub), OK);
     CHECK_INT(remote_take_report(hub, kiosk, body), OK);
     CHECK_INT(store_commit(hub), OK);
-    json_decref(body);
 }
 
 static void test_rights(void)
@@ -385,7 +384,7 @@ static void test_rights(void)
 static void test_other_versions(void)
 {
     struct stage *stage = begin();
-    struct buf sent = {0};
+    SCOPED_BUF sent = {0};
     json_t *newer = json_pack("[{ss ss si} {ss} i]", "id", "0123456789abcdef0123456789abcdef",
                               "command", "dance", "left", 60, "id", "\"", 7);
     remote_agent_take_commands(stage->agent, newer);
@@ -394,7 +393,6 @@ static void test_other_versions(void)
     CHECK(sent.len > 0 && strstr(sent.data, "\"state\":\"unsupported\"") != NULL);
     talk(stage);
     CHECK(!remote_agent_put_report(stage->agent, &sent));
-    buf_fini(&sent);
 
     CHECK_INT(vitals_keep(stage->world->hub.store, KIOSK, &(struct vitals){.version = "0"}), OK);
     look(&stage->head, "/admin");

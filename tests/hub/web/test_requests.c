@@ -8,6 +8,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/pages/ringing.h"
@@ -72,10 +73,10 @@ static void end(struct stage *s)
 /* A resident reports a leak in their own words, and leaves a phone number for 30 days. */
 static const char *file(struct stage *s, const char *kind, const char *urgency, const char *grid)
 {
-    struct buf personal = {0};
+    SCOPED_BUF personal = {0};
     struct envelope envelope = {0};
     struct verdict verdict;
-    unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = NULL;
     char *ticket = arena_alloc(&s->arena, TICKET_SIZE);
     struct apply_context context = {.arrived_at = ++s->home.world.clock.wall};
     number_make(1, ++s->filed, ticket);
@@ -93,8 +94,6 @@ static const char *file(struct stage *s, const char *kind, const char *urgency, 
                            &verdict),
               OK);
     world_settle(&s->home.world);
-    free(box);
-    buf_fini(&personal);
     return ticket;
 }
 
@@ -213,11 +212,10 @@ static const char with_steps[] =
 
 static struct ticket_view read_view(struct stage *s, struct store *store, const char *ticket)
 {
-    struct buf json = {0};
+    SCOPED_BUF json = {0};
     struct ticket_view view = {0};
     CHECK(query_ticket_json(store, ticket, &json, NULL));
     CHECK_INT(ticket_view_parse(json.data, &s->arena, &view), OK);
-    buf_fini(&json);
     return view;
 }
 
@@ -317,7 +315,7 @@ static void test_english_answers_are_read_in_chinese(struct stage *s)
     fixture_publish_changed(s->hub, 3, NULL, NULL, bilingual);
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         const char *const *one = cases[i];
-        json_t *part =
+        json_auto_t *part =
             json_loads(arena_printf(&s->arena, "{\"fields\":{\"%s\":%s},\"shown\":{\"%s\":[%s]}}",
                                     one[0], one[1], one[0], one[2]),
                        0, NULL);
@@ -326,7 +324,6 @@ static void test_english_answers_are_read_in_chinese(struct stage *s)
         CHECK_STR(json_string_value(json_array_get(json_array_get(zh, 0), 0)), one[3]);
         CHECK_STR(json_string_value(json_array_get(json_array_get(zh, 0), 1)), one[4]);
         CHECK(str_starts(one[2] + 1, json_string_value(json_array_get(json_array_get(en, 0), 0))));
-        json_decref(part);
         json_decref(zh);
         json_decref(en);
     }
@@ -339,12 +336,11 @@ static void test_the_kiosks_list_marks_a_crisis(struct stage *s)
     file(s, "harm", "usual", "g1");
     const char *mark = arena_printf(&s->arena, "{\"!%s\":1}", file(s, "repair", "usual", "g1"));
     for (int may_read = 0; may_read < 2; may_read++) {
-        struct buf json = {0};
+        SCOPED_BUF json = {0};
         struct desk desk = {.store = s->hub, .keys = &s->home.world.hub.keys};
         CHECK(member_find(s->hub, may_read ? "wang" : "li", &desk.member));
         noted_put(&desk, &json);
         CHECK_STR(json.data, may_read ? mark : "{}");
-        buf_fini(&json);
     }
 }
 
@@ -589,7 +585,7 @@ static void let_days_pass(struct stage *s, int days)
 
 static void test_a_reply_reaches_the_resident_and_a_note_never(struct stage *s)
 {
-    struct buf told = {0};
+    SCOPED_BUF told = {0};
     const char *ticket = file(s, "repair", "usual", "g1");
     send(s, &s->greeter, ticket, "move=request_note&text=rang+again&turn=1");
     send(s, &s->greeter, ticket, "move=request_note&text=rang+again&turn=1");
@@ -610,7 +606,6 @@ static void test_a_reply_reaches_the_resident_and_a_note_never(struct stage *s)
     CHECK(strstr(told.data, "a colleague answers") != NULL);
     CHECK(strstr(told.data, "again") == NULL && strstr(told.data, "hearing") == NULL);
     CHECK_INT(world_int(s->hub, "SELECT count(*) FROM op WHERE body LIKE '%hearing%'"), 0);
-    buf_fini(&told);
 }
 
 static void test_typed_words_are_for_those_who_may_read_the_request(struct stage *s)

@@ -1,6 +1,7 @@
 /* The wizard that starts a station, on a hub without content. */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/store/revision.h"
@@ -131,10 +132,9 @@ static void test_bad_input_loses_nothing(struct bench *bench)
     answer(head, "move=next&f.take.no.such=1&f.take.series.choir=1&" CLASS("9:00-10:00"), DONE);
     CHECK(says(head, "&lt;b&gt;&quot; is ready"));
     CHECK(says(head, "Enrol a kiosk") && says(head, "Connect your group chat"));
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct revision_load load;
     CHECK(revision_read_load(bench->store, 0, &arena, &load) && load.is_setup);
-    arena_fini(&arena);
     CHECK_INT(store_catalogue(bench->store)->series_len, 1);
     /* No report was ticked, so the tiles are for events, services, errands, feedback and tickets.
      */

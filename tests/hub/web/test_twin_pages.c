@@ -5,6 +5,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/staff/envelope.h"
@@ -48,10 +49,10 @@ static void sign_both_in(struct hub *hub)
 static void file(struct hub *hub, const char *kind, struct arena *arena)
 {
     struct world *world = &hub->home.world;
-    struct buf personal = {0};
+    SCOPED_BUF personal = {0};
     struct envelope envelope = {0};
     struct verdict verdict;
-    unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = NULL;
     struct apply_context context = {.arrived_at = world->clock.wall};
     number_make(1, 7, hub->ticket);
     buf_puts(&personal, "{\"name\":\"Zhao\",\"phone\":\"13800005678\"}");
@@ -68,8 +69,6 @@ static void file(struct hub *hub, const char *kind, struct arena *arena)
         store_submit(world->kiosks[0].store, OP_FILE, body, &envelope, &context, NULL, &verdict),
         OK);
     world_settle(world);
-    free(box);
-    buf_fini(&personal);
 }
 
 static void begin(struct pair *pair, const char *content, enum member_role role, const char *other)
@@ -140,11 +139,10 @@ static bool is_same_answer(struct pair *pair, const char *what)
                             .env = &world->hub.env,
                             .now = world->clock.wall,
                             .keys = &world->hub.keys};
-        json_t *question =
+        json_auto_t *question =
             json_pack("{ss ss ss}", "what", what, "ticket", pair->hubs[i].ticket, "text", "5678");
         CHECK(member_find(desk.store, "zhou", &desk.member));
         desk_answer(&desk, question, &answers[i]);
-        json_decref(question);
     }
     bool is = is_same(what, answers[0].data, answers[0].len, answers[1].data, answers[1].len);
     buf_fini(&answers[0]);

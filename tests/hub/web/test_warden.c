@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/mechanism.h"
 #include "core/domain/number.h"
@@ -387,13 +388,11 @@ static void check_questions(struct stage *stage)
                         .keys = &stage->home.world.hub.keys};
     CHECK(member_find_any(stage->hub, stage->id, &desk.member));
     for (size_t i = 0; i < sizeof questions / sizeof questions[0]; i++) {
-        struct buf answer = {0};
-        json_t *question = json_pack("{ssssss}", "what", questions[i], "ticket", stage->home.ticket,
-                                     "path", "care");
+        SCOPED_BUF answer = {0};
+        json_auto_t *question = json_pack("{ssssss}", "what", questions[i], "ticket",
+                                          stage->home.ticket, "path", "care");
         desk_answer(&desk, question, &answer);
         CHECK_STR(answer.data, "{\"refused\":\"no_right\"}");
-        json_decref(question);
-        buf_fini(&answer);
     }
 }
 

@@ -1,6 +1,7 @@
 /* What the hub and staff elsewhere do about alarms and urgent requests. */
 #include <stdio.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "features/escalation/reach.h"
 #include "features/jobs/job.h"
@@ -107,7 +108,7 @@ static bool carry_out(struct world *world, const char *word)
 
 static bool finish_job(struct world *world)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct job job = {0};
     struct query *row =
         db_query(store_db(world->store), "SELECT ticket FROM request ORDER BY op DESC LIMIT 1", "");
@@ -115,7 +116,7 @@ static bool finish_job(struct world *world)
     query_end(row);
     bool is_done = true;
     for (int i = 0; is_done && i < 2; i++) {
-        struct buf body = {0};
+        SCOPED_BUF body = {0};
         struct verdict verdict;
         struct apply_context context = {.arrived_at = world->now, .by_staff = true};
         job_put_body(world->store,
@@ -125,9 +126,7 @@ static bool finish_job(struct world *world)
                                &context, NULL, &verdict) == OK &&
                   verdict.code == VERDICT_ACCEPTED &&
                   job_find_current(world->store, ticket, &arena, &job);
-        buf_fini(&body);
     }
-    arena_fini(&arena);
     return is_done;
 }
 

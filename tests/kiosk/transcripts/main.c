@@ -7,6 +7,7 @@
 
 #include "base/file.h"
 #include "base/options.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "kiosk/transcripts/visitor.h"
 
@@ -67,7 +68,7 @@ static void walk_stations(struct visitor_at_kiosk *her, const char *content,
 /* For programs: a line for each screen or slip, with its time, errand, label and every phrase. */
 static bool write_table(struct paper *paper, const char *folder, const char *language)
 {
-    struct buf out = {0};
+    SCOPED_BUF out = {0};
     for (const struct transcript *one = paper->transcripts; one != NULL; one = one->next) {
         for (const struct passage *at = one->passages; at != NULL; at = at->next) {
             buf_printf(&out, "%lld\t%s\t%s", (long long)at->at, one->title, at->label);
@@ -78,16 +79,14 @@ static bool write_table(struct paper *paper, const char *folder, const char *lan
         }
     }
     const char *path = arena_printf(&paper->arena, "%s/%s.tsv", folder, language);
-    bool is_written = file_replace(path, out.data, out.len, 0644) == OK;
-    buf_fini(&out);
-    return is_written;
+    return file_replace(path, out.data, out.len, 0644) == OK;
 }
 
 static bool write_language(const char *const *arguments, const char *const *given, instant at,
                            const char *language)
 {
     struct paper paper = {0};
-    struct visitor_at_kiosk *her = xalloc(sizeof *her);
+    SCOPED_FREE struct visitor_at_kiosk *her = xalloc(sizeof *her);
     *her = (struct visitor_at_kiosk){
         .walk = {.how.lang = str_equal(language, "zh") ? LANG_ZH : LANG_EN,
                  .world = xalloc(sizeof(struct world)),
@@ -102,7 +101,6 @@ static bool write_language(const char *const *arguments, const char *const *give
            is_written ? "" : "; the files cannot be written");
     bool is_good = is_written && her->ended > 0 && her->walk.problems == 0;
     free(her->walk.world);
-    free(her);
     arena_fini(&paper.arena);
     return is_good;
 }

@@ -5,6 +5,7 @@
 
 #include "base/buf.h"
 #include "base/file.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 
@@ -237,11 +238,10 @@ bool paper_transcribe(struct paper *paper, const char *folder, const char *langu
     static const char *const names[VOLUME_COUNT] = {"requests", "bookings", "things", "pages"};
     bool is_written = true;
     for (int i = 0; i < VOLUME_COUNT && is_written; i++) {
-        struct buf out = {0};
+        SCOPED_BUF out = {0};
         put_volume(paper, (enum volume)i, &out);
         const char *path = arena_printf(&paper->arena, "%s/%s-%s.txt", folder, language, names[i]);
         is_written = file_replace(path, out.data, out.len, 0644) == OK;
-        buf_fini(&out);
     }
     return is_written;
 }

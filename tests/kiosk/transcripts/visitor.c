@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/kiosk.h"
 #include "kiosk/screens/screens.h"
@@ -99,7 +100,7 @@ static const char *pager_words(struct visitor_at_kiosk *her)
 static void copy_page(struct visitor_at_kiosk *her, const struct draw_list *list, int header_texts,
                       struct passage *to)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     size_t known = passage_len(to);
     const char *pager = pager_words(her);
     for (const struct draw_cmd *cmd = draw_next_node(list, NULL); cmd != NULL;
@@ -119,7 +120,6 @@ static void copy_page(struct visitor_at_kiosk *her, const struct draw_list *list
             paper_add_phrase(her->paper, to, text.data);
         }
     }
-    buf_fini(&text);
 }
 
 static void tell_time(struct visitor_at_kiosk *her)
@@ -246,7 +246,7 @@ static void check_lines(struct visitor_at_kiosk *her, struct slip_data data, boo
 
 static void read_slip(struct visitor_at_kiosk *her)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct slip_data data;
     struct draw_list list = {0};
     if (!her->is_silent && submission_slip(app_of(her), &arena, &data)) {
@@ -257,7 +257,6 @@ static void read_slip(struct visitor_at_kiosk *her)
         check_lines(her, data, false, &arena);
         check_lines(her, data, true, &arena);
     }
-    arena_fini(&arena);
 }
 
 void visitor_remark(struct visitor_at_kiosk *her, const char *text)
@@ -267,11 +266,10 @@ void visitor_remark(struct visitor_at_kiosk *her, const char *text)
 
 void visitor_fail(struct visitor_at_kiosk *her, const char *why)
 {
-    struct buf page = {0};
+    SCOPED_BUF page = {0};
     draw_dump(app_frame(app_of(her)), &page);
     printf("%s: %s, at %s\n%s", her->errand.transcript->title, why, app_screen_name(app_of(her)),
            page.data);
-    buf_fini(&page);
     visitor_remark(her, arena_printf(&her->paper->arena, "FAILED: %s", why));
     her->walk.problems++;
 }

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "kiosk/walk/walk.h"
 
@@ -30,7 +31,7 @@ static void follow_tile(struct walk *walk, const char *id)
 
 void walk_follow_tiles(struct walk *walk)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const char *ids[TILES_MAX * PAGES_MAX];
     size_t n = 0;
     walk_start(walk);
@@ -45,7 +46,6 @@ void walk_follow_tiles(struct walk *walk)
     for (size_t i = 0; i < n; i++) {
         follow_tile(walk, ids[i]);
     }
-    arena_fini(&arena);
 }
 
 void walk_file_own_forms(struct walk *walk)

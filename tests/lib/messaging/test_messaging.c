@@ -1,5 +1,6 @@
 /* Signatures against the published examples, URLs, chat text, and the requests themselves. */
 #include "base/buf.h"
+#include "base/scope.h"
 #include "base/utf8.h"
 #include "lib/messaging/chat_text.h"
 #include "lib/messaging/request.h"
@@ -148,7 +149,7 @@ static void test_chat_text(struct arena *arena)
                              100),
               "a\nb");
     static const char link[] = "\n我去：https://a.example/A/0123";
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     for (int i = 0; i < 100; i++) {
         buf_puts(&text, "急🚨a<");
     }
@@ -159,7 +160,6 @@ static void test_chat_text(struct arena *arena)
         CHECK(utf8_is_valid(cut, strlen(cut)));
         CHECK_STR(strchr(cut, '\n'), link);
     }
-    buf_fini(&text);
     CHECK_STR(chat_text_make(arena, "0123456789abcdef", 16), "0123456789abcdef");
     CHECK_STR(chat_text_make(arena, "0123456789abcdef\nx", 16), "0123456789abc…");
 }
@@ -226,7 +226,7 @@ static void test_web_addresses(struct arena *arena)
 
 int main(void)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     test_robot_signatures(&arena);
     test_provider_signatures(&arena);
     test_official_urls();
@@ -236,6 +236,5 @@ int main(void)
     test_no_kind_mentions(&arena);
     test_provider_hosts(&arena);
     test_refusals(&arena);
-    arena_fini(&arena);
     return check_done();
 }

@@ -1,5 +1,6 @@
 /* What each documented code, each HTTP status and each malformed answer leads to. */
 #include "base/arena.h"
+#include "base/scope.h"
 #include "lib/messaging/answer.h"
 #include "support/check.h"
 
@@ -159,11 +160,10 @@ static void test_replies_about_calls(void)
 
 int main(void)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     test_refusals(&arena);
     test_garbage_is_never_success(&arena);
     test_statuses(&arena);
     test_replies_about_calls();
-    arena_fini(&arena);
     return check_done();
 }

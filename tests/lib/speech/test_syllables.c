@@ -9,6 +9,7 @@
 #include "base/arena.h"
 #include "base/buf.h"
 #include "base/file.h"
+#include "base/scope.h"
 #include "lib/ime/tones.h"
 #include "lib/speech/bopomofo.h"
 #include "lib/speech/syllables.h"
@@ -56,7 +57,7 @@ static void test_spelling(void)
 
 static void test_every_syllable(struct syllables *syllables)
 {
-    struct buf missing = {0};
+    SCOPED_BUF missing = {0};
     for (size_t i = 0; i < tone_names_len; i++) {
         char pinyin[16];
         (void)snprintf(pinyin, sizeof pinyin, "%.6s%zu", tone_names[i], 1 + i % 4);
@@ -71,7 +72,6 @@ static void test_every_syllable(struct syllables *syllables)
         CHECK(fabs(sound.offset) < 300); /* The files have about 1000. */
     }
     CHECK_STR(missing.data, "chua chuai den ei fiao kei lia lo nen nou nun rua tei zhei ");
-    buf_fini(&missing);
 }
 
 static void test_tones_and_paces(struct syllables *syllables)
@@ -91,7 +91,7 @@ static void test_tones_and_paces(struct syllables *syllables)
 
 static void test_cut_file(struct syllables *syllables)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char top[] = "/tmp/yizhan-syllables-XXXXXX", *bytes = NULL;
     size_t len = 0;
     CHECK(mkdtemp(top) != NULL);
@@ -108,7 +108,6 @@ static void test_cut_file(struct syllables *syllables)
         CHECK_INT(make(syllables, "san1", 1).status, ERR_PARSE);
     }
     CHECK(unlink(path) == 0 && rmdir(folder) == 0 && rmdir(top) == 0);
-    arena_fini(&arena);
 }
 
 int main(void)

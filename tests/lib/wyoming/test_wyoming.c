@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/scope.h"
 #include "lib/wyoming/wyoming.h"
 
 enum { PATIENCE_MS = 60000 };
@@ -67,7 +68,7 @@ static enum status ask(struct canned_server *server, const char *answer, const c
     static const int16_t samples[100];
     struct wyoming_call call = {.address = &server->address,
                                 .limit_ms = answer != NULL ? PATIENCE_MS : 100};
-    struct buf heard = {0};
+    SCOPED_BUF heard = {0};
     pthread_t thread;
     server->answer = answer;
     CHECK_INT(pthread_create(&thread, NULL, serve, server), 0);
@@ -75,7 +76,6 @@ static enum status ask(struct canned_server *server, const char *answer, const c
         text != NULL ? wyoming_transcribe(&call, "zh", samples, 100, &heard) : wyoming_check(&call);
     CHECK_INT(pthread_join(thread, NULL), 0);
     CHECK_STR(heard.data != NULL ? heard.data : "", text != NULL ? text : "");
-    buf_fini(&heard);
     return status;
 }
 
@@ -122,14 +122,13 @@ static void check_two_pieces(struct canned_server *server, const char *language,
     enum { SAMPLES = 31 * WYOMING_RATE_HZ };
     static int16_t samples[SAMPLES];
     struct wyoming_call call = {.address = &server->address, .limit_ms = PATIENCE_MS};
-    struct buf heard = {0};
+    SCOPED_BUF heard = {0};
     pthread_t thread;
     server->answer = "{\"type\":\"transcript\",\"data\":{\"text\":\"help😡\"}}\n";
     CHECK_INT(pthread_create(&thread, NULL, serve_twice, server), 0);
     CHECK_INT(wyoming_transcribe(&call, language, samples, SAMPLES, &heard), OK);
     CHECK_INT(pthread_join(thread, NULL), 0);
     CHECK_STR(heard.data != NULL ? heard.data : "", text);
-    buf_fini(&heard);
 }
 
 int main(void)

@@ -3,6 +3,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/load/content.h"
 #include "core/store/revision.h"
@@ -188,8 +189,6 @@ const char *scene_find(struct scene *scene, const char *path)
     if (value == NULL || json_is_string(value)) {
         return value != NULL ? arena_strdup(&scene->arena, json_string_value(value)) : "-";
     }
-    char *dumped = json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
-    const char *text = arena_strdup(&scene->arena, dumped);
-    free(dumped);
-    return text;
+    SCOPED_FREE char *dumped = json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
+    return arena_strdup(&scene->arena, dumped);
 }

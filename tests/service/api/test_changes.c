@@ -2,6 +2,7 @@
 #include <limits.h>
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/store/journal/journal.h"
@@ -108,12 +109,10 @@ static void add_partner(struct scene *s)
         json_array_append_new(objects, json_pack("[sso]", query_text(row, 0), query_text(row, 1),
                                                  json_loads(query_text(row, 2), 0, NULL)));
     }
-    json_t *body = json_pack("{sIso}", "revision", (json_int_t)store_catalogue(hub)->revision + 1,
-                             "objects", objects);
-    char *text = json_dumps(body, JSON_COMPACT);
+    json_auto_t *body = json_pack(
+        "{sIso}", "revision", (json_int_t)store_catalogue(hub)->revision + 1, "objects", objects);
+    SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
     submit(s, OP_PUBLISH, text);
-    free(text);
-    json_decref(body);
 }
 
 /* The mirror must be right after each step of staff. */

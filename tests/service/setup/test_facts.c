@@ -243,7 +243,7 @@ static void change_answer(const struct programme *programme, size_t place, json_
 {
     struct stale_sentence stale[STALE_MAX];
     struct questions questions = questions_list(&examples, programme, LANG_EN);
-    json_t *before = json_copy(content);
+    json_auto_t *before = json_copy(content);
     questions_read(&questions, content);
     questions.all[place].typed = find_answer(&questions.all[place], 1).typed;
     fill(&questions, content);
@@ -251,7 +251,6 @@ static void change_answer(const struct programme *programme, size_t place, json_
     if (stale_find_sentences(before, content, LANG_ZH, &arena, stale) > 0) {
         check_fail("%s leaves “%s”", questions.all[place].name, stale[0].text);
     }
-    json_decref(before);
 }
 
 static size_t try_programme(const struct programme *programme)
@@ -384,14 +383,13 @@ static void test_summaries(void)
         for (struct question *one = questions.all; one < questions.all + questions.n; one++) {
             one->typed = one->type == QUESTION_TURNS ? "" : one->typed;
         }
-        json_t *content = install(bare, questions.programme);
+        json_auto_t *content = install(bare, questions.programme);
         fill(&questions, content);
         CHECK_STR(questions_summarise(&questions, content),
                   FORMAT("%s 10:05–12:05，甲字房；17 元，每位 30 分钟", cases[i][1]));
         CHECK_INT(json_integer_value(json_object_get(
                       copy_object(content, "series", STATION "-law-thursday"), "capacity")),
                   4);
-        json_decref(content);
     }
 }
 
@@ -399,17 +397,15 @@ static void test_a_confidential_form_keeps_its_cover(void)
 {
     struct questions questions;
     (void)answer_with(&questions, "requests.appointment", "limit", "working-days:5");
-    json_t *first = install(bare, questions.programme);
+    json_auto_t *first = install(bare, questions.programme);
     fill(&questions, first);
-    json_t *both = install(first, examples_find_programme(&examples, "services.mediation"));
+    json_auto_t *both = install(first, examples_find_programme(&examples, "services.mediation"));
     CHECK(answer_with(&questions, "services.mediation", "limit", "") == NULL);
     fill(&questions, both);
     const json_t *form = copy_object(both, "request", STATION "-mediation");
     CHECK_INT(json_integer_value(question_find_value(form, "urgencies.usual.within.n", &arena)), 5);
     CHECK_STR(json_text(question_find_value(form, "urgencies.usual.promise", &arena), LANG_EN),
               "Contact within 5 working days");
-    json_decref(first);
-    json_decref(both);
 }
 
 /* The shared content, and a station with what every station gets. */

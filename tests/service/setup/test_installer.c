@@ -42,13 +42,12 @@ static json_t *read_station(const char *station)
 
 static void check_valid(const json_t *before, const json_t *after)
 {
-    json_t *edits = edits_between(mechanisms, before, after);
+    json_auto_t *edits = edits_between(mechanisms, before, after);
     struct content_problems problems =
         edits_check(mechanisms, after, edits, examples.today, LANG_EN, &arena);
     for (size_t i = 0; i < problems.errors; i++) {
         check_fail("%s %s: %s", problems.all[i].id, problems.all[i].path, problems.all[i].text);
     }
-    json_decref(edits);
 }
 
 /* Replaces *content. Returns the number of tiles that found no room. */
@@ -79,7 +78,7 @@ static bool is_excepted(const struct example *example)
 static void test_every_example_is_offered(void)
 {
     struct installer installer;
-    json_t *shared = read_station("none");
+    json_auto_t *shared = read_station("none");
     CHECK_INT(examples.mistakes, 0);
     installer_begin(&installer, &examples, "none", shared);
     installer_take(&installer, &(struct programme){.takes = yaml_get(examples.plan, "always")});
@@ -94,7 +93,6 @@ static void test_every_example_is_offered(void)
                        one->own == NULL ? "offered by no programme" : "offered, and an exception");
         }
     }
-    json_decref(shared);
 }
 
 static size_t count_values(const json_t *value)
@@ -189,7 +187,7 @@ static void test_content_that_exists(void)
 static void test_programmes_are_listed_with_or_without_a_record(void)
 {
     struct installer installer;
-    json_t *content = read_station("demo");
+    json_auto_t *content = read_station("demo");
     json_t *own = json_deep_copy(copy_object(content, "series", "choir"));
     json_object_set_new(own, "id", json_string("chess"));
     json_object_set_new(content, "series/chess", own);
@@ -208,7 +206,6 @@ static void test_programmes_are_listed_with_or_without_a_record(void)
     installer_begin(&installer, &examples, "demo", content);
     row = installed_find(installed_list(&installer), "series.choir");
     CHECK(row != NULL && str_equal(origin_find_first(row->origin), "series/demo-choir"));
-    json_decref(content);
 }
 
 int main(void)

@@ -1,4 +1,5 @@
 /* The ways in which managers list estates and streets. */
+#include "base/scope.h"
 #include "core/content/diff/copy.h"
 #include "service/setup/nearby.h"
 #include "support/check.h"
@@ -7,11 +8,11 @@
 static const char *read_list(enum nearby_list list, const char *lines, struct arena *arena)
 {
     struct nearby nearby = {0};
-    json_t *content = json_object();
+    json_auto_t *content = json_object();
     nearby.lines[list] = lines;
     bool is_sound =
         nearby_add(&nearby, (struct nearby_target){content, "s", NULL, ""}, LANG_ZH, arena);
-    json_t *all = copy_list(content, list == NEARBY_ESTATES ? "estate" : "road");
+    json_auto_t *all = copy_list(content, list == NEARBY_ESTATES ? "estate" : "road");
     const char *words = "";
     for (size_t i = 0; i < json_array_size(all); i++) {
         const json_t *one = json_array_get(all, i), *spots = json_object_get(one, "landmarks");
@@ -28,8 +29,6 @@ static const char *read_list(enum nearby_list list, const char *lines, struct ar
                              json_word(json_array_get(spots, k), "crossing"));
         }
     }
-    json_decref(all);
-    json_decref(content);
     CHECK_INT(nearby.problems[list] == NULL, is_sound);
     return is_sound ? words : "refused";
 }
@@ -64,13 +63,12 @@ static const char *const streets[][2] = {
 
 int main(void)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     for (size_t i = 0; i < sizeof estates / sizeof estates[0]; i++) {
         CHECK_STR(read_list(NEARBY_ESTATES, estates[i][0], &arena), estates[i][1]);
     }
     for (size_t i = 0; i < sizeof streets / sizeof streets[0]; i++) {
         CHECK_STR(read_list(NEARBY_STREETS, streets[i][0], &arena), streets[i][1]);
     }
-    arena_fini(&arena);
     return check_done();
 }

@@ -44,12 +44,11 @@ static void gather_demo_words(struct bench *bench)
         if (strstr(" station grid estate road staff partner ", kind) == NULL) {
             continue;
         }
-        json_t *object = json_loads(bench->demo[i].json, 0, NULL);
+        json_auto_t *object = json_loads(bench->demo[i].json, 0, NULL);
         for (size_t k = 0; k < sizeof keys / sizeof keys[0]; k++) {
             const json_t *value = json_object_get(object, keys[k]);
             add_demo_word(bench, json_is_object(value) ? json_object_get(value, "zh") : value);
         }
-        json_decref(object);
     }
     CHECK(bench->demo_words_len > 40 && bench->demo_words_len < DEMO_WORDS_MAX);
 }
@@ -275,16 +274,14 @@ static void check_rows_stay(struct bench *bench, const struct content_row *befor
         while (i < n && !(str_equal(rows[i].id, old->id) && str_equal(rows[i].kind, old->kind))) {
             i++;
         }
-        json_t *was = json_loads(old->json, 0, NULL);
-        json_t *is = i < n ? json_loads(rows[i].json, 0, NULL) : NULL;
+        json_auto_t *was = json_loads(old->json, 0, NULL);
+        json_auto_t *is = i < n ? json_loads(rows[i].json, 0, NULL) : NULL;
         /* The order is a number across all stations. */
         json_object_del(was, "order");
         json_object_del(is, "order");
         if (!json_equal(was, is)) {
             check_fail("the new station has changed %s %s", old->kind, old->id);
         }
-        json_decref(was);
-        json_decref(is);
     }
 }
 

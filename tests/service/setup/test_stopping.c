@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/digest.h"
 #include "core/content/diff/edit_merge.h"
@@ -50,11 +51,11 @@ static bool runs(const char *key)
 /* It goes through edits, as a publication does. Returns the number of tiles without room. */
 static size_t turn(enum direction direction, const char *key)
 {
-    struct arena scratch = {0};
+    SCOPED_ARENA scratch = {0};
     struct installer installer = begin(content);
     struct addition change =
         direction == STOP ? stopping_stop(&installer, key, "Li") : stopping_start(&installer, key);
-    json_t *edits = edits_between(mechanisms, content, change.content);
+    json_auto_t *edits = edits_between(mechanisms, content, change.content);
     json_decref(edits_merge(content, edits));
     struct content_problems problems =
         edits_check(mechanisms, content, edits, examples.today, LANG_EN, &scratch);
@@ -67,9 +68,7 @@ static size_t turn(enum direction direction, const char *key)
     }
     CHECK_STR(runs(key) == (direction == START) ? "" : key, "");
     size_t left_out = json_array_size(change.left_out);
-    json_decref(edits);
     addition_fini(&change);
-    arena_fini(&scratch);
     return left_out;
 }
 
@@ -88,7 +87,7 @@ static void check_all_comes_back(const char *what)
             CHECK_INT(turn(START, list.all[i].key), 0);
         }
     }
-    json_t *edits = edits_between(mechanisms, demo, content);
+    json_auto_t *edits = edits_between(mechanisms, demo, content);
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         if (thing_kind(&edit.thing) != CONTENT_ORIGIN || json_object_get(edit.now, "kept")) {
@@ -96,7 +95,6 @@ static void check_all_comes_back(const char *what)
                        edit.thing.key);
         }
     }
-    json_decref(edits);
     reset();
 }
 
@@ -153,7 +151,7 @@ static void test_a_tile_of_several_programmes(void)
 
     /* Staff fill its place, and later make room again. */
     const struct thing other = {"menu", "demo-resident", "other", ""};
-    json_t *tile = json_deep_copy(find_tile("policy"));
+    json_auto_t *tile = json_deep_copy(find_tile("policy"));
     json_object_set_new(tile, "id", json_string("other"));
     CHECK(copy_set(content, &other, tile));
     CHECK_INT(turn(START, "rooms.meeting"), 1);
@@ -161,7 +159,6 @@ static void test_a_tile_of_several_programmes(void)
     CHECK(copy_set(content, &other, NULL));
     CHECK_INT(turn(START, "rooms.parlour"), 0);
     CHECK_STR(json_word(find_tile("rooms"), "name"), "借场地");
-    json_decref(tile);
     json_decref(rooms);
     json_decref(text);
     reset();
@@ -169,8 +166,8 @@ static void test_a_tile_of_several_programmes(void)
 
 static void test_a_group_follows_its_programmes(void)
 {
-    json_t *target = json_pack("{ss s[{ss} {ss}]}", "target", "services", "holds", "room",
-                               "meeting", "room", "parlour");
+    json_auto_t *target = json_pack("{ss s[{ss} {ss}]}", "target", "services", "holds", "room",
+                                    "meeting", "room", "parlour");
     CHECK(
         copy_set(content, &(struct thing){"menu", "demo-resident", "policy", KEY_TARGET}, target));
     (void)turn(STOP, "rooms.meeting");
@@ -182,7 +179,6 @@ static void test_a_group_follows_its_programmes(void)
     (void)turn(START, "rooms.parlour");
     CHECK(json_equal(json_object_get(find_tile("policy"), "holds"),
                      json_object_get(target, "holds")));
-    json_decref(target);
     reset();
 }
 
@@ -211,14 +207,13 @@ static void test_what_goes_with_a_programme(void)
 
 static void set_word(struct thing thing, const char *word)
 {
-    json_t *value = json_string(word);
+    json_auto_t *value = json_string(word);
     CHECK(copy_set(content, &thing, value));
-    json_decref(value);
 }
 
 static void test_a_poster_goes_with_its_activity(void)
 {
-    json_t *photos = copy_list(content, "photo");
+    json_auto_t *photos = copy_list(content, "photo");
     const char *photo = json_word(json_array_get(photos, 0), "id");
     set_word((struct thing){"notice", "icy-roads", "", "photo"}, photo);
     set_word((struct thing){"notice", "icy-roads", "", "series"}, "choir");
@@ -226,7 +221,6 @@ static void test_a_poster_goes_with_its_activity(void)
     CHECK(!copy_object(content, "notice", "icy-roads") && copy_object(content, "photo", photo));
     (void)turn(START, "series.choir");
     CHECK_STR(json_word(copy_object(content, "notice", "icy-roads"), "series"), "choir");
-    json_decref(photos);
     reset();
 }
 
@@ -260,11 +254,11 @@ static void test_edits_before_a_dated_stop_return(bool is_large)
     rows[2].edits = edits_between(mechanisms, earlier, content);
     json_decref(earlier);
     set_word((struct thing){"menu", "demo-resident", "haircut", "name"}, "剪头");
-    json_t *tile = json_deep_copy(find_tile("haircut"));
+    json_auto_t *tile = json_deep_copy(find_tile("haircut"));
     json_object_set_new(tile, "id", json_string("shave"));
     CHECK(copy_set(content, &(struct thing){"menu", "demo-resident", "queue", ""}, NULL));
     CHECK(copy_set(content, &(struct thing){"menu", "demo-resident", "shave", ""}, tile));
-    json_t *before = content;
+    json_auto_t *before = content;
     content =
         turn_foresee(mechanisms, rows, (struct publication_rows){rows, 3}, before, examples.today);
     CHECK(!runs("services.haircut") && find_tile("shave") == NULL);
@@ -279,8 +273,6 @@ static void test_edits_before_a_dated_stop_return(bool is_large)
     json_decref(rows[0].leftovers);
     json_decref(rows[1].edits);
     json_decref(rows[2].edits);
-    json_decref(tile);
-    json_decref(before);
     reset();
 }
 
@@ -321,17 +313,15 @@ static void check_as_if_stopped(const json_t *original, bool may_reorder, const 
             (void)turn(STOP, key);
         }
     }
-    json_t *edits = edits_between(mechanisms, content, actual);
+    json_auto_t *edits = edits_between(mechanisms, content, actual);
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         if (thing_kind(&edit.thing) != CONTENT_ORIGIN &&
             !(may_reorder && is_reordered(edit.was, edit.now))) {
-            char *text = json_dumps(json_array_get(edits, i), JSON_COMPACT);
+            SCOPED_FREE char *text = json_dumps(json_array_get(edits, i), JSON_COMPACT);
             check_fail("%s differs by %s", what, text);
-            free(text);
         }
     }
-    json_decref(edits);
     json_decref(records);
     json_decref(content);
     content = actual;
@@ -340,22 +330,18 @@ static void check_as_if_stopped(const json_t *original, bool may_reorder, const 
 /* Begins or ends the row as the hub does. */
 static void turn_row(struct publication_row *row, struct publication_rows rows)
 {
-    json_t *before = content;
+    json_auto_t *before = content;
     content = turn_foresee(mechanisms, row, rows, before, examples.today);
-    json_t *undoing = row->state == PUBLICATION_OVER
-                          ? completion_list_undoing(mechanisms, row->edits, before, content)
-                          : NULL;
+    json_auto_t *undoing = row->state == PUBLICATION_OVER
+                               ? completion_list_undoing(mechanisms, row->edits, before, content)
+                               : NULL;
     if (undoing != NULL) {
         struct installer ended = begin(content);
-        json_t *settled = resettle_content(&ended, undoing, row->ends_at == 0);
-        json_t *edits = edits_between(mechanisms, content, settled);
+        json_auto_t *settled = resettle_content(&ended, undoing, row->ends_at == 0);
+        json_auto_t *edits = edits_between(mechanisms, content, settled);
         completion_apply(content, edits);
         completion_update_leftovers(mechanisms, row, edits, content);
-        json_decref(edits);
-        json_decref(settled);
     }
-    json_decref(undoing);
-    json_decref(before);
 }
 
 /* A letter stops or restarts the first or second programme, and a capital does so until a last day.
@@ -420,11 +406,10 @@ static void check_pauses(const char *first, const char *second, bool is_all)
         {"Ab0", "a"},   {"abAb2", "b"}, {"AB01", "ab"}, {"AB10", "ab"}, {"ab01", "ab"},
         {"ABbb0", "a"}, {"abAB23", ""}, {"abAB32", ""}, {"Ab0ab", "b"}, {"AbB02", "a"},
         {"AbB20", "a"}, {"AB0a1", "b"}, {"abaB2", "b"}, {"aBA21", "b"}, {"aBA12", "b"}};
-    json_t *original = json_copy(content);
+    json_auto_t *original = json_copy(content);
     for (size_t i = 0; i < (is_all ? sizeof stories / sizeof *stories : 2); i++) {
         play((const char *const[]){first, second}, original, stories[i]);
     }
-    json_decref(original);
     reset();
 }
 
@@ -455,11 +440,10 @@ static void test_pauses_of_programmes_that_share(bool is_all)
     for (size_t i = 0; i < (is_all ? sizeof sections / sizeof *sections : 1); i++) {
         check_last_two(sections[i], is_all);
     }
-    json_t *target = json_pack("{ss s[{ss} {ss}]}", "target", "services", "holds", "room",
-                               "meeting", "room", "parlour");
+    json_auto_t *target = json_pack("{ss s[{ss} {ss}]}", "target", "services", "holds", "room",
+                                    "meeting", "room", "parlour");
     CHECK(
         copy_set(content, &(struct thing){"menu", "demo-resident", "policy", KEY_TARGET}, target));
-    json_decref(target);
     check_pauses("rooms.meeting", "rooms.parlour", is_all);
 
     /* The tea needs the riders' home screen, and the later decision about that one holds. */

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/badge.h"
 #include "core/crypto/member.h"
@@ -44,7 +45,7 @@ static void hire(struct stage *s, const char *id, enum member_role role)
     struct member member = {.role = role, .station = "demo"};
     struct apply_context context = {.arrived_at = s->world.clock.wall, .by_staff = true};
     struct verdict verdict;
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     char badge[BADGE_CODE_SIZE];
     str_copy(member.id, sizeof member.id, id);
     str_copy(member.name, sizeof member.name, id);
@@ -53,7 +54,6 @@ static void hire(struct stage *s, const char *id, enum member_role role)
     member_put_body(&member, &body);
     CHECK_INT(
         store_submit(s->world.hub.store, OP_MEMBER, body.data, NULL, &context, NULL, &verdict), OK);
-    buf_fini(&body);
 }
 
 static const char *file(struct stage *s, const char *kind)
@@ -91,16 +91,14 @@ static void operator_does(struct stage *s, enum op_kind kind, const char *ticket
     struct apply_context context = {.arrived_at = s->world.clock.wall, .by_staff = true};
     struct envelope envelope;
     struct verdict verdict;
-    struct buf body = {0};
-    unsigned char *box = NULL;
+    SCOPED_BUF body = {0};
+    SCOPED_FREE unsigned char *box = NULL;
     buf_printf(&body, "{\"ticket\":\"%s\",\"by\":\"wang\"%s}", ticket, more);
     CHECK_INT(envelope_seal_texts(hub->store, &hub->env, kind, &body, &box, &envelope), OK);
     CHECK_INT(store_submit(hub->store, kind, body.data, box != NULL ? &envelope : NULL, &context,
                            NULL, &verdict),
               OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
-    free(box);
-    buf_fini(&body);
 }
 
 /* The second kiosk asks. */

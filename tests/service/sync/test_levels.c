@@ -1,4 +1,5 @@
 /* A kiosk below the hub's minimum, and a hub below the kiosk's level (core/fleet/level.h). */
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/fleet/level.h"
 #include "core/fleet/manage.h"
@@ -59,14 +60,13 @@ static void check_hears(struct world *world, const char *member)
 
 static bool is_named_as_outdated(struct world *world)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct kiosk_health *all = NULL;
     bool is_named = false;
     CHECK_INT(kiosk_list(world->hub.store, "demo", world->clock.wall, &arena, &all), 2);
     for (size_t i = 0; i < all[0].troubles_len; i++) {
         is_named = is_named || str_equal(all[0].troubles[i].word, TROUBLE_OUTDATED);
     }
-    arena_fini(&arena);
     return is_named;
 }
 
@@ -86,7 +86,7 @@ static void publish_without_the_duty(struct world *world)
 static void test_an_outdated_kiosk(bool does_hub_forget_its_runs)
 {
     struct world world;
-    struct buf heard = {0};
+    SCOPED_BUF heard = {0};
     char id[2 * OP_ID_SIZE + 1], ticket[TICKET_SIZE];
     start(&world);
     struct test_kiosk *kiosk = &world.kiosks[0];
@@ -117,7 +117,6 @@ static void test_an_outdated_kiosk(bool does_hub_forget_its_runs)
     CHECK(!is_named_as_outdated(&world));
     CHECK_INT(world_int(kiosk->store, REVISION), 3);
     CHECK(world_agrees(&world, 0));
-    buf_fini(&heard);
     world_stop(&world);
 }
 

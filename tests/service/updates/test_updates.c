@@ -2,6 +2,7 @@
  * station when a later release comes. tests/system/upgrade has the releases' real stations. */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/merge.h"
@@ -57,7 +58,7 @@ static const char *list(const char *station)
 /* Takes `after`. */
 static void publish(json_t *after)
 {
-    json_t *edits = edits_between(mechanisms, content, after);
+    json_auto_t *edits = edits_between(mechanisms, content, after);
     struct content_problems problems =
         edits_check(mechanisms, after, edits, day_of_instant(TEST_NOW), LANG_EN, &arena);
     for (size_t i = 0; i < problems.errors; i++) {
@@ -65,7 +66,6 @@ static void publish(json_t *after)
     }
     CHECK(edits_are_daily(mechanisms, edits));
     CHECK(edits_measure(mechanisms, edits) <= edits_limit(edits));
-    json_decref(edits);
     json_decref(content);
     content = after;
 }
@@ -174,7 +174,7 @@ static void test_facts_stay(void)
     json_integer_set(get("request/come-by", "urgencies.usual.within.n"), 7);
     ship("series/choir", "{name.zh: 大家唱, capacity: 77, where: 三楼, when: 每周一下午}");
     ship("requests/come-by", "{when: {zh: 3 个工作日内来}}");
-    json_t *choir = json_deep_copy(json_object_get(content, "series/choir"));
+    json_auto_t *choir = json_deep_copy(json_object_get(content, "series/choir"));
     CHECK_STR(list("demo"), " request.come-by series.choir");
     /* Its sentence still has the old limit, so the manager is asked. */
     CHECK(updates.objects->changes->has_clash);
@@ -183,7 +183,6 @@ static void test_facts_stay(void)
     json_string_set(question_find_value(choir, "name.zh", &arena), "大家唱");
     CHECK(json_equal(json_object_get(content, "series/choir"), choir));
     CHECK_STR(get_text("request/come-by", "when"), "7 个工作日内来");
-    json_decref(choir);
 }
 
 static void test_tiles_stay_where_staff_put_them(void)
@@ -199,25 +198,23 @@ static void test_tiles_stay_where_staff_put_them(void)
     json_array_append_new(tiles, moved);
     json_object_set_new(moved, "hidden", json_true());
     json_object_set_new(get(menu, "items.request"), "id", json_string("ours"));
-    json_t *wanted = json_deep_copy(json_object_get(content, menu));
+    json_auto_t *wanted = json_deep_copy(json_object_get(content, menu));
     ship("menus/demo-resident", "{items.report.name.zh: 报修, items.request.name.zh: 办事}");
     CHECK_STR(list("demo"), " menu.demo-resident");
     take_all();
     json_string_set(question_find_value(wanted, "items.report.name.zh", &arena), "报修");
     CHECK(json_equal(json_object_get(content, menu), wanted));
-    json_decref(wanted);
 }
 
 static void test_privacy_is_never_lowered(void)
 {
     release();
     ship("requests/legal", "{line.zh: 问律师, fields.words.class: staff}");
-    json_t *fields = json_incref(get("request/legal", "fields"));
+    json_auto_t *fields = json_incref(get("request/legal", "fields"));
     CHECK_STR(list("demo"), " request.legal");
     take_all();
     CHECK_STR(get_text("request/legal", "line"), "问律师");
     CHECK(json_equal(get("request/legal", "fields"), fields));
-    json_decref(fields);
 }
 
 /* The dates are made up for this test. */
@@ -254,14 +251,13 @@ static void test_calendars(void)
 
 static void test_official_holidays_replace_an_estimate(void)
 {
-    json_t *official = json_incref(get("calendar/2026", "holidays"));
+    json_auto_t *official = json_incref(get("calendar/2026", "holidays"));
     json_object_update_new(json_object_get(content, "calendar/2026"),
                            json_pack("{s:b, s:[]}", "announced", false, "holidays"));
     json_object_del(json_object_get(content, "calendar/2026"), "workdays");
     CHECK_STR(list("demo"), " shared.calendar.2026");
     take_all();
     CHECK(json_equal(get("calendar/2026", "holidays"), official));
-    json_decref(official);
 }
 
 /* ---- the first wizard ---- */
@@ -307,20 +303,19 @@ static void make_old_station(int edition, const char *names)
         take_old(old, examples_find(old, name, NULL));
     }
     for (struct example *one = old->all; one != NULL; one = one->next) {
-        json_t *object = one->own != NULL ? installer_make_object(&installer, one) : NULL;
+        json_auto_t *object = one->own != NULL ? installer_make_object(&installer, one) : NULL;
         bool is_jot = json_is_true(json_object_get(object, "for_staff"));
         const char *kind = content_kind_word(is_jot ? CONTENT_JOT : one->section->kind);
         if (object != NULL) {
             json_object_set_new(object, "station", json_string(one->is_shared ? "" : "s1"));
             CHECK(copy_set(content, &(struct thing){kind, one->own, "", ""}, object));
         }
-        json_decref(object);
     }
 }
 
 static void check_take_back_spares_a_form_in_use(const json_t *old)
 {
-    json_t *undoing = edits_between(mechanisms, content, old);
+    json_auto_t *undoing = edits_between(mechanisms, content, old);
     json_t *own = json_deep_copy(json_object_get(content, "service/s1-key-keep"));
     json_object_set_new(own, "id", json_string("ours"));
     json_object_del(own, "subjects");
@@ -334,7 +329,6 @@ static void check_take_back_spares_a_form_in_use(const json_t *old)
     CHECK(json_equal(json_object_get(outcome.copy, "request/s1-home-repair"),
                      json_object_get(old, "request/s1-home-repair")));
     outcome_fini(&outcome);
-    json_decref(undoing);
 }
 
 static void test_a_station_of_the_first_wizard(void)
@@ -349,7 +343,7 @@ static void test_a_station_of_the_first_wizard(void)
         "rooms/meeting lendables/umbrellas");
     read_editions();
     CHECK_STR(get_text("service/s1-key-keep", "ref"), "s1-small-help");
-    json_t *old = json_incref(content);
+    json_auto_t *old = json_incref(content);
     for (int is_calendar = 1; is_calendar >= 0; is_calendar--) {
         CHECK(list("s1")[0] != '\0' && updates.all->is_urgent == is_calendar);
         proposal_choose(&updates, NULL, true);
@@ -367,11 +361,9 @@ static void test_a_station_of_the_first_wizard(void)
     CHECK(json_is_true(get("request/s1-home-repair", "urgencies.usual.as_chosen")));
     CHECK_STR(get_text("service/s1-key-keep", "ref"), "s1-key-keep");
     CHECK_STR(get_text("service/s1-companion", "ref"), "s1-companion");
-    char *all = json_dumps(content, 0);
+    SCOPED_FREE char *all = json_dumps(content, 0);
     CHECK(strstr(strstr(all, "category/"), "梧桐") == NULL);
-    free(all);
     check_take_back_spares_a_form_in_use(old);
-    json_decref(old);
 }
 
 static void begin_demo(void)
@@ -496,15 +488,13 @@ static void test_what_the_api_would_refuse(void)
         {"[{id: a, options: [{id: x, details: [{id: d}]}]}]", false},
         {"[{id: a, asked_if: b.y, options: [{id: x}]}]", false},
     };
-    json_t *was = write_tree(parse("{fields: [{id: a, options: [{id: x}]}]}"));
+    json_auto_t *was = write_tree(parse("{fields: [{id: a, options: [{id: x}]}]}"));
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        json_t *now = json_pack("{s:o}", "fields", write_tree(parse(cases[i].fields)));
+        json_auto_t *now = json_pack("{s:o}", "fields", write_tree(parse(cases[i].fields)));
         CHECK_INT(holds_keeps_answers(was, now), cases[i].is_kept);
         json_object_set_new(question_find_value(now, "fields.b", &arena), "required", json_true());
         CHECK(!holds_keeps_answers(was, now));
-        json_decref(now);
     }
-    json_decref(was);
 }
 
 /* ---- a release that changes no wording ---- */

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "features/riders/concern.h"
 #include "features/stats/snapshots/portrait.h"
@@ -98,7 +99,7 @@ static int count_measurement(void *ctx, struct font font, const char *utf8, size
 int64_t drawing_open_grid(struct life *life, struct steps *steps)
 {
     struct store *store = life_hub(life)->store;
-    struct app *app = xalloc(sizeof *app);
+    SCOPED_FREE struct app *app = xalloc(sizeof *app);
     int64_t measured = 0;
     const struct text_measure measure = {&measured, count_measurement};
     app_init(app, &(struct app_setup){.screens = &all_screens,
@@ -119,6 +120,5 @@ int64_t drawing_open_grid(struct life *life, struct steps *steps)
     *steps = steps_collect(store);
     CHECK(app->model.portrait != NULL && app->model.portrait->n > 0);
     app_destroy(app);
-    free(app);
     return measured;
 }

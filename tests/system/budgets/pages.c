@@ -3,6 +3,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "hub/web/browser.h"
 #include "lib/sqlite/db.h"
@@ -66,7 +67,7 @@ static struct steps count_page(struct browser *browser, struct store *store,
 
 size_t pages_count_steps(struct life *life, struct cost out[COSTS_MAX])
 {
-    struct counter_world *home = xalloc(sizeof *home);
+    SCOPED_FREE struct counter_world *home = xalloc(sizeof *home);
     struct browser browser = {.home = home};
     size_t n = 0;
     home->world.hub = *life_hub(life);
@@ -80,6 +81,5 @@ size_t pages_count_steps(struct life *life, struct cost out[COSTS_MAX])
     }
     close_browser(&browser);
     counter_destroy(home->counter);
-    free(home);
     return n;
 }

@@ -7,6 +7,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/envelopes/open_envelope.h"
 #include "kiosk/visitor.h"
@@ -151,11 +152,10 @@ static void read_arrivals(struct world *world, int64_t after, struct buf *out)
         db_query(store_db(world->store),
                  "SELECT n, body FROM op WHERE n > ?1 AND code = 'accepted'", "i", after);
     while (query_next(row)) {
-        json_t *opened = envelope_open(world->store, &world->hub_keys, query_int(row, 0), NULL);
-        char *text = json_dumps(opened, JSON_COMPACT);
+        json_auto_t *opened =
+            envelope_open(world->store, &world->hub_keys, query_int(row, 0), NULL);
+        SCOPED_FREE char *text = json_dumps(opened, JSON_COMPACT);
         buf_printf(out, "%s%s", query_text(row, 1), text != NULL ? text : "");
-        free(text);
-        json_decref(opened);
     }
 }
 
@@ -164,7 +164,7 @@ static bool try_button(struct walk *walk, const struct request_kind *kind, struc
 {
     struct world *world = walk->world;
     char id[CONTENT_ID_SIZE];
-    struct buf arrived = {0};
+    SCOPED_BUF arrived = {0};
     int64_t before = db_int(store_db(world->store), 0, "SELECT max(n) FROM op", "");
     if (!fill(walk, kind, answer) || !press_button(world, passed, id)) {
         return false;
@@ -180,7 +180,6 @@ static bool try_button(struct walk *walk, const struct request_kind *kind, struc
                        app_screen_name(&world->app));
         }
     }
-    buf_fini(&arrived);
     return true;
 }
 

@@ -210,12 +210,11 @@ static void compare_staff(struct walk *walk, int slip)
     struct store *const stores[] = {walk->hub, walk->home.world.kiosks[0].store};
     struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
     for (size_t i = 0; i < 2; i++) {
-        json_t *matter = walk_read_matter(walk, stores[i], slip);
+        json_auto_t *matter = walk_read_matter(walk, stores[i], slip);
         struct request_status status = request_status_parse(matter);
         walk_expect(walk, slip, i == 0 ? "the staff's kiosk" : "the staff's offline kiosk",
                     request_say(LANG_ZH, &status, TOLD_STAFF), on_web);
         walk_expect(walk, slip, "the staff's state", request_state_word(status.state), view.state);
-        json_decref(matter);
     }
 }
 
@@ -224,7 +223,7 @@ static void compare_api(struct walk *walk, int slip)
     struct api_call call = {
         .store = walk->hub, .arena = &walk->phone.arena, .now = walk->home.world.clock.wall};
     struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
-    json_t *request = api_request_json(&call, walk->tickets[slip]);
+    json_auto_t *request = api_request_json(&call, walk->tickets[slip]);
     walk_expect(walk, slip, "the API's state", row_text(request, "state"), view.state);
     walk_expect(walk, slip, "the API's job", row_text(request, "passed_on"),
                 passed_word(view.status.passed));
@@ -234,7 +233,6 @@ static void compare_api(struct walk *walk, int slip)
         row_int(request, "rating") != view.rating + view.status.noted_rating) {
         walk_fail(walk, slip, "the API", "its referral or rating differs");
     }
-    json_decref(request);
 }
 
 /* ---- exports ---- */

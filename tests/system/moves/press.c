@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/ticket.h"
 #include "core/domain/number.h"
@@ -85,22 +86,20 @@ const char *walk_read(struct walk *walk, enum walk_surface surface, int slip)
 
 struct ticket_view walk_read_slip(struct walk *walk, struct store *store, int slip)
 {
-    struct buf json = {0};
+    SCOPED_BUF json = {0};
     struct ticket_view view = {0};
     const struct hub_keys *keys = store == walk->hub ? walk->phone.host.keys : NULL;
     CHECK(query_ticket_opened_json(store, keys, walk->tickets[slip], &json, NULL) &&
           ticket_view_parse(json.data, &walk->phone.arena, &view) == OK);
-    buf_fini(&json);
     return view;
 }
 
 json_t *walk_read_matter(struct walk *walk, struct store *store, int slip)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     CHECK(matter_put(store, &walk->manager, walk->tickets[slip], &text));
     json_t *matter = json_loadb(text.data, text.len, JSON_REJECT_DUPLICATES, NULL);
     CHECK(matter != NULL);
-    buf_fini(&text);
     return matter;
 }
 
@@ -205,9 +204,8 @@ static bool is_offered_to_staff(struct walk *walk, enum op_kind kind, int slip)
 
 static const char *read_told_word(struct walk *walk, struct store *store, int slip)
 {
-    json_t *matter = walk_read_matter(walk, store, slip);
+    json_auto_t *matter = walk_read_matter(walk, store, slip);
     struct request_status status = request_status_parse(matter);
-    json_decref(matter);
     return request_told_word(&status);
 }
 

@@ -2,6 +2,7 @@
  * They, the manager and the editor make pairs of moves. */
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/booking_sql.h"
 #include "core/domain/number.h"
@@ -273,7 +274,7 @@ static void compare_kiosk(struct walk *walk, int slip, struct store *store, cons
                 summarise(walk, date->state, false, date->starts_at, date->ends_at), expected);
 
     struct desk desk = {.store = store, .member = walk->manager, .now = NOW};
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     guests_put_one(&desk, view.ticket, &(struct access_shown){.n = 0}, &text);
     json_t *answer = json_loads(text.data, 0, NULL), *guest = json_object_get(answer, "guest");
     walk_expect(walk, slip, "the staff's kiosk",
@@ -281,7 +282,6 @@ static void compare_kiosk(struct walk *walk, int slip, struct store *store, cons
                           row_int(guest, "ends_at")),
                 expected);
     json_decref(answer);
-    buf_fini(&text);
 }
 
 static void compare_pages(struct walk *walk, int slip, const struct ticket_view *view)

@@ -8,6 +8,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/load/content.h"
 #include "core/store/revision.h"
@@ -55,15 +56,13 @@ static const char *rename_station(struct arena *arena, const char *text, const c
 static void add_variant(struct content *content, const struct content_row *like,
                         const struct variant *variant)
 {
-    json_t *object = json_loads(like->json, 0, NULL);
+    json_auto_t *object = json_loads(like->json, 0, NULL);
     json_object_update_new(object, json_loads(variant->changes, 0, NULL));
     json_object_update_new(object,
                            json_pack("{sss{ss}}", "id", variant->id, "repeat", "every", "day"));
-    char *text = json_dumps(object, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(object, JSON_COMPACT);
     content->rows[content->n++] =
         (struct content_row){like->kind, variant->id, arena_strdup(&content->arena, text)};
-    free(text);
-    json_decref(object);
 }
 
 /* The test's kiosk and staff belong to the station "demo", so the wizard's station gets that id. */

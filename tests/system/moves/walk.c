@@ -3,6 +3,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/member.h"
 #include "service/public/switch.h"
@@ -322,7 +323,7 @@ static void walk_randomly(struct walk *walk, uint64_t seed)
 
 int walk_main(const struct walk_table *table, int argc, char **argv)
 {
-    struct walk *walk = xalloc(sizeof *walk);
+    SCOPED_FREE struct walk *walk = xalloc(sizeof *walk);
     walk->table = table;
     int64_t seed = 0;
     if (argc < 2) {
@@ -341,6 +342,5 @@ int walk_main(const struct walk_table *table, int argc, char **argv)
         walk_close(walk);
     }
     printf("%lld pairs, %lld moves\n", (long long)walk->pairs, (long long)walk->steps);
-    free(walk);
     return check_done();
 }

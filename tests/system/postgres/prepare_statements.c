@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/scope.h"
 #include "lib/db/db.h"
 #include "service/registry/features.h"
 #include "support/fixture.h"
@@ -13,7 +14,7 @@
 static bool can_plan(struct db *db, const char *types, const char *sql)
 {
     struct db_value values[DB_VALUES_MAX] = {0};
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     int n = 0;
     for (; types[n] != '\0'; n++) {
         values[n] = (struct db_value){.type = types[n], .is_null = true};
@@ -27,7 +28,6 @@ static bool can_plan(struct db *db, const char *types, const char *sql)
         }
     }
     db_forget(db, text.data);
-    buf_fini(&text);
     return db_status(db) == OK;
 }
 

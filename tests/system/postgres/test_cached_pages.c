@@ -8,6 +8,7 @@
 #include <stdlib.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/disk/location.h"
 #include "hub/preview/card.h"
@@ -161,11 +162,10 @@ static void compare_pages(struct scene *scene, const char *table, const char *ca
             is_left[i] = is_left[i] && !page->runs[i];
         }
         if (is_needed) {
-            struct arena arena = {0};
+            SCOPED_ARENA arena = {0};
             uint64_t hash = hash_text(HASH_BEGIN, compare_page(scene, page, cause, &arena));
             is_seen = is_seen || hash != page->hash;
             page->hash = hash;
-            arena_fini(&arena);
         }
     }
     scene->commits++;

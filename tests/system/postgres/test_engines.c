@@ -3,6 +3,7 @@
 #include <assert.h>
 
 #include "base/buf.h"
+#include "base/scope.h"
 #include "core/store/disk/location.h"
 #include "lib/db/read_ahead.h"
 #include "lib/db/rehearsal.h"
@@ -78,12 +79,11 @@ static void test_results(struct db *db)
         add(db, i + 1, words[i]);
     }
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        struct buf rows = {0};
+        SCOPED_BUF rows = {0};
         for (struct query *query = db_query(db, cases[i][0], ""); query_next(query);) {
             buf_printf(&rows, "%s,", query_is_null(query, 0) ? "NULL" : query_text(query, 0));
         }
         CHECK_STR(rows.data, cases[i][1]);
-        buf_fini(&rows);
     }
     CHECK_INT(db_int(db, 0,
                      "WITH kiosk AS (SELECT n AS id, n + 1 AS kiosk FROM sample)"

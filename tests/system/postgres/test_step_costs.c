@@ -2,6 +2,7 @@
  * a busy machine each one takes a millisecond or more. */
 #include <assert.h>
 
+#include "base/scope.h"
 #include "core/store/disk/location.h"
 #include "lib/postgres/lease.h"
 #include "lib/postgres/postgres.h"
@@ -46,11 +47,10 @@ static void check_exchange(struct world *world, int kiosk, const char *name, int
 
 static bool step_changes_feed(struct world *world)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     bool has_changed = false;
     instant due = 0;
     hub_step(world->hub.hub, &arena, NULL, 0, NULL, &has_changed, &due);
-    arena_fini(&arena);
     return has_changed;
 }
 

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/ticket.h"
 #include "service/intent/addition.h"
@@ -50,22 +51,19 @@ static void make_moves(struct world *world, const struct clerk *head, const char
 
 static void look_up(struct world *world, const char *ticket, const char *token)
 {
-    struct buf question = {0};
+    SCOPED_BUF question = {0};
     buf_printf(&question, "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"%s\",\"staff\":\"\"}",
                ticket, token);
     CHECK(sync_client_ask(world->kiosks[0].client, question.data));
     world_settle(world);
-    buf_fini(&question);
 }
 
 /* The answer is encrypted for the member, so what she reads is added to what the kiosk heard. */
 static void open_as(struct world *world, const struct clerk *clerk, const char *ticket)
 {
-    json_t *answer = ask_sealed(world, clerk, "matter", ticket, "");
-    char *text = json_dumps(answer, JSON_COMPACT);
+    json_auto_t *answer = ask_sealed(world, clerk, "matter", ticket, "");
+    SCOPED_FREE char *text = json_dumps(answer, JSON_COMPACT);
     buf_puts(world->kiosks[0].heard, text != NULL ? text : "");
-    free(text);
-    json_decref(answer);
 }
 
 static void expect_no_marker(struct buf *heard, const char *sign_of_life)
@@ -79,7 +77,7 @@ int main(void)
 {
     struct world world;
     struct clerk greeter, head;
-    struct buf heard = {0};
+    SCOPED_BUF heard = {0};
     struct ticket slip = {.kind = TICKET_REQUEST, .issued_at = TEST_NOW};
     char token[TOKEN_TEXT_SIZE];
     world_start(&world, 2);
@@ -100,6 +98,5 @@ int main(void)
     open_as(&world, &head, slip.number);
     CHECK(strstr(heard.data, MARKER "Added") != NULL);
     world_stop(&world);
-    buf_fini(&heard);
     return check_done();
 }

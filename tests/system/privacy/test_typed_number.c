@@ -4,6 +4,7 @@
  * read the same at both stations. */
 #include <assert.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/code.h"
 #include "core/staff/envelope.h"
@@ -123,7 +124,7 @@ static void borrow(struct transcript *transcript, const char *number)
 static void look_up(struct transcript *transcript, const char *number)
 {
     unsigned char contact[HASH_SIZE];
-    struct buf list = {0};
+    SCOPED_BUF list = {0};
     CHECK_INT(envelope_contact(world.store, &contact_cost_least, number, contact), OK);
     own_requests_put(world.store, contact, &list);
     for (const struct own_booking *one = own_bookings_find(world.store, contact, world.now, &arena);
@@ -131,7 +132,6 @@ static void look_up(struct transcript *transcript, const char *number)
         buf_printf(&list, " %s", one->session);
     }
     note(transcript, list.data);
-    buf_fini(&list);
 }
 
 /* ---- one pair of numbers ---- */

@@ -2,6 +2,7 @@
  * manager's badge and PIN. It runs in the root of the checkout. */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
@@ -41,15 +42,13 @@ static void mark_content(struct story *story)
         json_array_append_new(
             objects, json_pack("[sso]", query_text(query, 0), query_text(query, 1), object));
     }
-    json_t *body =
+    json_auto_t *body =
         json_pack("{sIso}", "revision", (json_int_t)story->clock.wall + 1, "objects", objects);
-    char *text = json_dumps(body, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
     struct verdict verdict = {.code = VERDICT_REFUSED};
     struct apply_context context = {.arrived_at = story->clock.wall, .by_staff = true};
     CHECK_INT(store_submit(store, OP_PUBLISH, text, NULL, &context, NULL, &verdict), OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
-    free(text);
-    json_decref(body);
 }
 
 int main(int argc, char **argv)

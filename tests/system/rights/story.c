@@ -5,6 +5,7 @@
 
 #include "base/file.h"
 #include "base/log.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/ticket.h"
 #include "core/domain/number.h"
@@ -76,7 +77,7 @@ static const char *find_station(char letter)
 static void hire(struct story *story, char letter, const struct contact_cost *cost)
 {
     struct story_actor *actor = story_actor(story, letter);
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     actor->member = (struct member){.id = {letter}, .name = "\"<z:s>", .is_active = true};
     actor->member.role = find_role(letter);
     str_copy(actor->member.station, sizeof actor->member.station, find_station(letter));
@@ -86,7 +87,6 @@ static void hire(struct story *story, char letter, const struct contact_cost *co
     require(member_unlock(&actor->member, actor->badge, STORY_PIN, cost, &actor->keys), "a PIN");
     member_put_body(&actor->member, &body);
     operate(story, OP_MEMBER, body.data);
-    buf_fini(&body);
 }
 
 void story_begin(struct story *story, const char *db_path, const struct contact_cost *cost)
@@ -139,7 +139,7 @@ void story_undo(struct story *story)
 
 json_t *story_ask(struct story *story, char actor, json_t *question)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     const struct desk desk = {.store = story->data.store,
                               .env = &story->env,
                               .now = story->clock.wall,
@@ -149,7 +149,6 @@ json_t *story_ask(struct story *story, char actor, json_t *question)
     json_t *answer = json_loadb(text.data, text.len, 0, NULL);
     CHECK(answer != NULL);
     json_decref(question);
-    buf_fini(&text);
     return answer;
 }
 
@@ -201,7 +200,7 @@ static enum status apply_from_kiosk(struct story *story, struct op *op,
 
 static unsigned char *seal(struct story *story, const char *fields, struct envelope *out)
 {
-    struct buf plain = {0};
+    SCOPED_BUF plain = {0};
     unsigned char *box = NULL;
     buf_putc(&plain, '{');
     expand(story, fields, &plain);
@@ -210,7 +209,6 @@ static unsigned char *seal(struct story *story, const char *fields, struct envel
                           "13800000000", &box, out),
             "an envelope");
     out->erase_days = 30;
-    buf_fini(&plain);
     return box;
 }
 
@@ -218,11 +216,12 @@ struct verdict story_submit(struct story *story, const struct story_row *row, ch
                             enum story_way way)
 {
     struct store *store = story->data.store;
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     struct op op = {0};
     struct envelope envelope;
     struct verdict verdict = {0};
-    unsigned char *box = row->sealed != NULL ? seal(story, row->sealed, &envelope) : NULL;
+    SCOPED_FREE unsigned char *box =
+        row->sealed != NULL ? seal(story, row->sealed, &envelope) : NULL;
     story->env.random(story->env.ctx, op.id.bytes, sizeof op.id.bytes);
     str_copy(op.kind, sizeof op.kind, op_kind_word(row->kind));
     str_copy(op.kiosk, sizeof op.kiosk, way == STORY_ON_WEB ? "hub" : story->kiosk);
@@ -245,20 +244,16 @@ struct verdict story_submit(struct story *story, const struct story_row *row, ch
         require(apply_from_kiosk(story, &op, box != NULL ? &envelope : NULL, &verdict), body.data);
     }
     story->last_op = op.id;
-    buf_fini(&body);
-    free(box);
     return verdict;
 }
 
 static struct verdict submit_as_hub(struct story *story, const struct story_row *row)
 {
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     buf_putc(&body, '{');
     expand(story, row->fields, &body);
     buf_putc(&body, '}');
-    struct verdict verdict = operate(story, row->kind, body.data);
-    buf_fini(&body);
-    return verdict;
+    return operate(story, row->kind, body.data);
 }
 
 struct verdict story_submit_as_first(struct story *story, const struct story_row *row)

@@ -90,7 +90,7 @@ static void try_merge(struct story *story, const struct replica_row *row)
     const char *key = arena_strdup(&story->arena, query_text(query, 0));
     const char *text = arena_strdup(&story->arena, query_text(query, 1));
     query_end(query);
-    json_t *body = json_loads(text, 0, NULL);
+    json_auto_t *body = json_loads(text, 0, NULL);
     story_mark(story);
     bystanders_add(others, false);
     if (json_object_get(body, "box") == NULL) {
@@ -99,7 +99,6 @@ static void try_merge(struct story *story, const struct replica_row *row)
     row->merge(store, key, "", NULL);
     bystanders_remove(others, arena_printf(&story->arena, "merging %s %s", row->table, key));
     story_undo(story);
-    json_decref(body);
     merges++;
 }
 

@@ -84,19 +84,17 @@ static bool note_state(struct search *search)
 
 static void look(struct search *search)
 {
-    json_t *opened = story_ask(
+    json_auto_t *opened = story_ask(
         search->story, search->actor,
         json_pack("{ssssss}", "what", "open", "ticket", search->ticket, "note", "to ring"));
-    json_t *slip = story_ask(search->story, search->actor,
-                             json_pack("{ssss}", "what", "slip", "ticket", search->ticket));
+    json_auto_t *slip = story_ask(search->story, search->actor,
+                                  json_pack("{ssss}", "what", "slip", "ticket", search->ticket));
     bool reads = json_object_get(opened, "person") != NULL ||
                  row_text(json_object_get(slip, "slip"), "token")[0] != '\0';
     if (reads && search->reading[0] == '\0') {
         (void)snprintf(search->reading, sizeof search->reading, "%.*s open", (int)search->path.len,
                        search->path.data);
     }
-    json_decref(opened);
-    json_decref(slip);
 }
 
 static void explore(struct search *search)

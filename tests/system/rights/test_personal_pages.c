@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/pages/page.h"
 #include "core/pages/steps.h"
@@ -90,15 +91,15 @@ static bool check_part(struct crawl *crawl, const char *path, const struct outli
 
 static void check_page(struct crawl *crawl, const char *path)
 {
-    struct arena arena = {0};
-    struct buf text = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF text = {0};
     static struct ledger_place place = {.station = "demo",
                                         .typed = {{"who", "<z:N"}, {"wish", "\"<z:J>"}}};
     str_copy(place.path, sizeof place.path, path);
     buf_puts(&text, "{\"what\":\"ledger\"");
     ledger_place_put(&place, &text);
     buf_putc(&text, '}');
-    json_t *answer = story_ask(crawl->story, 'h', json_loads(text.data, 0, NULL));
+    json_auto_t *answer = story_ask(crawl->story, 'h', json_loads(text.data, 0, NULL));
     struct ledger_page page = ledger_page_take(json_object_get(answer, "page"), &arena);
     bool shows = find_mark(page.input.text) != '\0' && !page.keeps_typed;
     check_silent(path, page.outline.title);
@@ -117,9 +118,6 @@ static void check_page(struct crawl *crawl, const char *path)
                          "s", recorded)) {
         check_fail("%s: reading it is not recorded", path);
     }
-    json_decref(answer);
-    buf_fini(&text);
-    arena_fini(&arena);
 }
 
 /* The record of a search says who was found, and a second look within minutes adds none. */

@@ -3,6 +3,7 @@
 #include "lib/sqlite/db.h"
 
 #include "actors.h"
+#include "base/scope.h"
 #include "checker.h"
 
 void callers_act(struct world *world)
@@ -12,7 +13,7 @@ void callers_act(struct world *world)
     struct rng rng = rng_fork(&world->rng, 47000000 + (uint64_t)world->now_ms);
     enum op_kind kind = kinds[rng_range(&rng, 0, 4)];
     char ticket[TICKET_SIZE];
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     const char *sql =
         kind == OP_WITHDRAW
             ? "SELECT ticket FROM request WHERE state = 'taken' ORDER BY op LIMIT 1 OFFSET ?1"
@@ -33,7 +34,6 @@ void callers_act(struct world *world)
     }
     buf_putc(&body, '}');
     actors_say_at_hub(world, kind, body.data);
-    buf_fini(&body);
 }
 
 void callers_check(struct world *world)

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/member.h"
 #include "features/care/standing.h"
@@ -64,13 +65,12 @@ static void enter_yesterday(struct world *world, const char *person, const char 
 static void hire_warden(struct world *world)
 {
     struct member warden = world->staff[2].member;
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     warden.role = MEMBER_WARDEN;
     str_copy(warden.id, sizeof warden.id, CASES_WARDEN);
     memset(warden.badge, 'a', strlen(warden.badge));
     member_put_body(&warden, &body);
     submit(world, 0, OP_MEMBER, json_loads(body.data, 0, NULL));
-    buf_fini(&body);
 }
 
 void cases_begin(struct world *world)
@@ -94,7 +94,7 @@ void cases_look(struct world *world, bool is_end)
 {
     struct store *store = world->hub.ctl;
     const struct env *env = &world->hub.env.env;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct care_files files = care_files_of(store, "demo", false, &arena);
     for (const struct care_file *file = files.all; file < files.all + files.n; file++) {
         struct care_standing standing;
@@ -110,5 +110,4 @@ void cases_look(struct world *world, bool is_end)
         }
     }
     db_clear(store_db(store));
-    arena_fini(&arena);
 }

@@ -1,6 +1,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
 #include "features/booking/change.h"
@@ -24,8 +25,8 @@ static int compare_lines(const void *a, const void *b)
 static void describe(const struct catalogue *catalogue, const char *station, instant until,
                      struct buf *out)
 {
-    struct arena arena = {0};
-    struct buf lines = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF lines = {0};
     const struct series *series = NULL;
     for (size_t i = 0; (series = timetable_programme_at(catalogue, i)) != NULL; i++) {
         struct session_walk walk = timetable_walk(
@@ -52,8 +53,6 @@ static void describe(const struct catalogue *catalogue, const char *station, ins
         buf_puts(out, all[i]);
     }
     buf_puts(out, "(no more)\n");
-    buf_fini(&lines);
-    arena_fini(&arena);
 }
 
 static void expect_same(struct world *world, const char *who, const char *what, const char *first,
@@ -75,7 +74,7 @@ static void expect_same(struct world *world, const char *who, const char *what, 
 void timetables_look(struct world *world)
 {
     struct past_sessions *past = &world->past;
-    struct buf again = {0};
+    SCOPED_BUF again = {0};
     int64_t faults = vfs_faults(world->hub.vfs);
     const struct catalogue *catalogue = store_catalogue(world->hub.ctl);
     db_clear(store_db(world->hub.ctl));
@@ -86,7 +85,6 @@ void timetables_look(struct world *world)
         describe(catalogue, "demo", past->until, &again);
         expect_same(world, "H", "a past session has changed", past->lines.data, again.data);
     }
-    buf_fini(&again);
     buf_fini(&past->lines);
     *past = (struct past_sessions){.until = world->hub.env.env.wall(world->hub.env.env.ctx),
                                    .restored_ms = world->hub.restored_ms};
@@ -190,7 +188,7 @@ enum { COLUMNS_NUMBERED(HOLDER_COLUMNS) };
 static void check_holders(struct world *world, instant now)
 {
     struct store *hub = world->hub.ctl;
-    struct concerned_row *rows = NULL;
+    SCOPED_FREE struct concerned_row *rows = NULL;
     size_t n = guest_changed(hub, "", now, &rows);
     const struct catalogue *catalogue = store_catalogue(hub);
     struct query *query = db_query(
@@ -224,7 +222,6 @@ static void check_holders(struct world *world, instant now)
                       query_text(query, HOLDER_COLUMN_SESSION));
         }
     }
-    free(rows);
 }
 
 /* Slots of different lengths overlap, so the pools cannot show this. Every room holds one party. */

@@ -1,5 +1,6 @@
 #include "chosen_times.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "lib/sqlite/db.h"
 
@@ -48,7 +49,7 @@ void chosen_times_offer(struct world *world, struct kiosk_node *kiosk, struct se
 void chosen_times_look(struct world *world)
 {
     for (size_t i = 0; i < TURNED_COUNT; i++) {
-        struct buf sql = {0};
+        SCOPED_BUF sql = {0};
         buf_printf(&sql,
                    "WITH timed AS (SELECT ticket, session, seats, turn_s FROM booking"
                    " WHERE programme = '%s' AND turn_s >= 0 AND state IN('booked', 'checked_in'))"
@@ -62,7 +63,6 @@ void chosen_times_look(struct world *world)
         expect_no_rows(world, store_db(world->hub.ctl), sql.data,
                        "two have the same last place in a turn");
         db_forget(store_db(world->hub.ctl), sql.data);
-        buf_fini(&sql);
     }
 }
 
@@ -83,7 +83,7 @@ static instant read_time(struct db *db, const struct told *told)
 static void check_free_places(struct world *world)
 {
     struct db *db = store_db(world->hub.ctl);
-    struct buf sql = {0};
+    SCOPED_BUF sql = {0};
     buf_printf(&sql,
                "SELECT b.ticket, b.session FROM booking b JOIN op o ON o.n = b.op"
                " JOIN pool p ON p.session = b.session AND p.owner = 'hub'"
@@ -96,7 +96,6 @@ static void check_free_places(struct world *world)
                WORLD_START_S + (long long)world->now_ms / 1000);
     expect_no_rows(world, db, sql.data, "a party waits for places that are free");
     db_forget(db, sql.data);
-    buf_fini(&sql);
     expect_no_rows(world, db,
                    "SELECT o.ticket, o.kind FROM op o, json_each(o.data, '$.promoted_at') t"
                    " WHERE t.value < o.judged_at",

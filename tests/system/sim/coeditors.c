@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/edit.h"
 #include "features/publishing/publication.h"
@@ -40,21 +41,20 @@ static void change(json_t *page, json_t *menu, const char *word, struct rng *rng
     bool is_page = rng_chance(rng, 500);
     json_t *list = json_object_get(is_page ? page : menu, is_page ? "sections" : "items");
     size_t at = (size_t)rng_range(rng, 0, ENTRIES - 1);
-    json_t *entry = json_incref(json_array_get(list, at));
+    json_auto_t *entry = json_incref(json_array_get(list, at));
     if (rng_chance(rng, 700)) {
         json_object_set_new(entry, is_page ? "body" : "line", json_string(word));
     } else {
         json_array_remove(list, at);
         json_array_insert(list, (size_t)rng_range(rng, 0, ENTRIES - 1), entry);
     }
-    json_decref(entry);
 }
 
 /* Returns NULL if this editor has nothing to change. */
 static json_t *make_edits(struct world *world, struct store *store, const char *word,
                           struct rng *rng)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     json_t *before = publication_read_content(store, "demo"), *after = json_deep_copy(before);
     json_t *pages = copy_list(after, "page"), *menus = copy_list(after, "menu");
     db_clear(store_db(store));
@@ -67,7 +67,6 @@ static json_t *make_edits(struct world *world, struct store *store, const char *
     json_t *edits = edits_between(store_mechanisms(store), before, after);
     json_t *result = json_array_size(edits) > 0 ? json_incref(edits) : NULL;
     json_decref(json_pack("[ooooo]", edits, pages, menus, before, after));
-    arena_fini(&arena);
     return result;
 }
 
@@ -86,10 +85,10 @@ void editors_work_together(struct world *world, struct rng *rng)
     bool is_new = edit_at(edits, 0).thing.key[0] == '\0';
     json_int_t starts_at = !is_new && rng_chance(rng, 300) ? now + rng_range(rng, 60, 300) : 0;
     json_int_t ends_at = !is_new && rng_chance(rng, 500) ? now + rng_range(rng, 360, 900) : 0;
-    json_t *body = json_pack("{ss ss so sI sI ss sb}", "by", world->staff[0].member.id, "station",
-                             "demo", "edits", edits, "starts_at", starts_at, "ends_at", ends_at,
-                             "mark", word, "keeps_draft", 1);
-    char *text = json_dumps(body, JSON_COMPACT | (is_at_kiosk ? JSON_EMBED : 0));
+    json_auto_t *body = json_pack("{ss ss so sI sI ss sb}", "by", world->staff[0].member.id,
+                                  "station", "demo", "edits", edits, "starts_at", starts_at,
+                                  "ends_at", ends_at, "mark", word, "keeps_draft", 1);
+    SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT | (is_at_kiosk ? JSON_EMBED : 0));
     if (is_at_kiosk) {
         if (rng_chance(rng, 400)) {
             troubles_cut_line(world, kiosk, rng_range(rng, 120000, 600000));
@@ -98,8 +97,6 @@ void editors_work_together(struct world *world, struct rng *rng)
     } else {
         actors_say_at_hub(world, OP_EDIT, text);
     }
-    free(text);
-    json_decref(body);
 }
 
 void editors_check(struct world *world)

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/member.h"
 #include "lib/sqlite/db.h"
@@ -24,7 +25,7 @@ static void hire(struct world *world)
     const struct env *env = &world->hub.env.env;
     struct apply_context context = {.arrived_at = env->wall(env->ctx), .by_staff = true};
     struct verdict verdict;
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     snprintf(member.id, sizeof member.id, "temp-%lld", (long long)world->now_ms);
     snprintf(member.badge, sizeof member.badge, "%0*lld", MEMBER_BADGE_SIZE - 1,
              (long long)(world->now_ms % 100000000));
@@ -32,16 +33,14 @@ static void hire(struct world *world)
     if (store_submit(world->hub.ctl, OP_MEMBER, body.data, NULL, &context, NULL, &verdict) == OK) {
         world->hub.has_changed = true;
     }
-    buf_fini(&body);
 }
 
 static void move_request(struct world *world, const char *id, enum op_kind kind, const char *ticket)
 {
     const struct env *env = &world->hub.env.env;
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     actors_staff_say(&body, ticket, id, "", env->wall(env->ctx));
     actors_say_at_hub(world, kind, body.data);
-    buf_fini(&body);
 }
 
 void departures_act(struct world *world)

@@ -1,5 +1,6 @@
 #include "duplicates.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "lib/sqlite/db.h"
@@ -11,7 +12,7 @@
 static void correct_answer(struct world *world, struct rng *rng)
 {
     char ticket[TICKET_SIZE];
-    struct buf members = {0};
+    SCOPED_BUF members = {0};
     struct kiosk_node *kiosk = &world->kiosks[rng_range(rng, 0, world->kiosks_len - 1)];
     if (kiosk->is_up && actors_pick_at_hub(world,
                                            "SELECT ticket FROM request r WHERE " REQUEST_IS_AWAITED
@@ -23,7 +24,6 @@ static void correct_answer(struct world *world, struct rng *rng)
             world, kiosk, rng,
             &(struct saying){OP_CONTACT, members.data, &world->staff[0], .ticket = ticket});
     }
-    buf_fini(&members);
 }
 
 /* The hub refuses those of which the kinds do not allow it. */
@@ -32,7 +32,7 @@ void duplicates_act(struct world *world)
     struct rng rng = rng_fork(&world->rng, 19000000 + (uint64_t)world->now_ms);
     struct db *db = store_db(world->hub.ctl);
     char ticket[TICKET_SIZE] = "";
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     bool is_merge = rng_chance(&rng, 700);
     if (!rng_chance(&rng, 200)) {
         if (rng_chance(&rng, 150)) {
@@ -60,7 +60,6 @@ void duplicates_act(struct world *world)
     if (body.len > 0) {
         actors_say_at_hub(world, is_merge ? OP_MERGE : OP_RECLASSIFY, body.data);
     }
-    buf_fini(&body);
 }
 
 void duplicates_check(struct world *world)

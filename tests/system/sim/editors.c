@@ -1,5 +1,6 @@
 #include "editors.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "features/studio/objects.h"
@@ -37,8 +38,8 @@ static const char *pick_own(struct studio *studio, enum content_kind kind, struc
 static void create(struct studio *studio, enum content_kind kind, const char *json,
                    struct arena *arena)
 {
-    json_t *object = json_loads(json, 0, NULL);
-    json_t *category =
+    json_auto_t *object = json_loads(json, 0, NULL);
+    json_auto_t *category =
         json_pack("{s:s, s:s, s:s}", "of", kind == CONTENT_SERIES ? "activities" : "requests",
                   "icon", "doc", "name", "新");
     if (kind != CONTENT_ROOM) {
@@ -48,14 +49,12 @@ static void create(struct studio *studio, enum content_kind kind, const char *js
     }
     (void)objects_put(studio, &(struct object_change){.kind = kind, .object = object}, LANG_ZH,
                       arena);
-    json_decref(category);
-    json_decref(object);
 }
 
 static void change(struct studio *studio, enum content_kind kind, const char *id, struct rng *rng,
                    struct arena *arena)
 {
-    json_t *object = objects_get(studio, kind, id);
+    json_auto_t *object = objects_get(studio, kind, id);
     if (kind == CONTENT_REQUEST) {
         json_t *urgency = json_array_get(json_object_get(object, "urgencies"), 0);
         json_object_set_new(json_object_get(urgency, "within"), "n",
@@ -69,7 +68,6 @@ static void change(struct studio *studio, enum content_kind kind, const char *id
     }
     (void)objects_put(studio, &(struct object_change){.kind = kind, .id = id, .object = object},
                       LANG_ZH, arena);
-    json_decref(object);
 }
 
 static struct studio *open_studio(struct world *world)
@@ -93,16 +91,15 @@ static void publish_and_close(struct world *world, struct studio *studio)
 
 void editors_create(struct world *world, enum content_kind kind, const char *json)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct studio *studio = open_studio(world);
     create(studio, kind, json, &arena);
     publish_and_close(world, studio);
-    arena_fini(&arena);
 }
 
 static void publish(struct world *world, struct rng *rng)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     enum content_kind kind = rng_chance(rng, 700) ? CONTENT_SERIES : CONTENT_REQUEST;
     struct studio *studio = open_studio(world);
     const char *id = pick_own(studio, kind, rng, &arena);
@@ -114,12 +111,11 @@ static void publish(struct world *world, struct rng *rng)
         (void)objects_retire(studio, kind, id, LANG_ZH, &arena);
     }
     publish_and_close(world, studio);
-    arena_fini(&arena);
 }
 
 static void take_back(struct world *world, struct rng *rng)
 {
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     struct db *db = store_db(world->hub.ctl);
     struct query *query = db_query(db,
                                    "SELECT op FROM publication WHERE state = 'in_force'"
@@ -134,7 +130,6 @@ static void take_back(struct world *world, struct rng *rng)
     if (body.len > 0) {
         actors_say_at_hub(world, OP_EDIT_BACK, body.data);
     }
-    buf_fini(&body);
 }
 
 void editors_act(struct world *world)

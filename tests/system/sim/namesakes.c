@@ -1,5 +1,6 @@
 #include "namesakes.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "lib/db/columns.h"
 #include "lib/db/db.h"
@@ -20,7 +21,7 @@ void namesakes_act(struct world *world)
 {
     struct rng rng = rng_fork(&world->rng, 43000000 + (uint64_t)world->now_ms);
     struct db *db = store_db(world->hub.ctl);
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     /* No planted bug needs a merge to be found. */
     if (world->options.plant != PLANT_NONE || !rng_chance(&rng, 100)) {
         return;
@@ -50,7 +51,6 @@ void namesakes_act(struct world *world)
     if (body.len > 0) {
         actors_seal_at_hub(world, OP_RESIDENT, &body, "{\"name\":\"Wang\"}");
     }
-    buf_fini(&body);
 }
 
 void namesakes_check(struct world *world)

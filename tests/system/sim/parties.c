@@ -1,5 +1,6 @@
 #include "parties.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "features/jobs/job.h"
 #include "features/jobs/job_sql.h"
@@ -23,10 +24,9 @@ static instant read_clock(const struct world *world)
 
 static void submit(struct world *world, enum op_kind kind, const struct job_body *step)
 {
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     job_put_body(world->hub.ctl, step, &body);
     actors_seal_at_hub(world, kind, &body, kind == OP_JOB_PHOTO ? "photo" : NULL);
-    buf_fini(&body);
 }
 
 /* ---- staff ---- */
@@ -59,11 +59,10 @@ static void pass_on(struct world *world, struct rng *rng, const struct link *lin
 static void close_request(struct world *world, enum op_kind kind, const char *ticket,
                           bool is_referred)
 {
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     buf_printf(&body, "{\"ticket\":\"%s\",\"by\":\"officer-1\",\"note\":\"asked\"%s}", ticket,
                is_referred ? ",\"referred\":1" : "");
     actors_seal_at_hub(world, kind, &body, NULL);
-    buf_fini(&body);
 }
 
 static void begin_job(struct world *world, struct rng *rng)
@@ -166,7 +165,7 @@ static bool pick_link(const struct world *world, struct rng *rng, struct link *o
 
 static void go_on(struct world *world, struct rng *rng)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct link link;
     struct job job = {.state = JOB_ENDED};
     bool is_silent = false;
@@ -182,7 +181,6 @@ static void go_on(struct world *world, struct rng *rng)
     } else if (is_up && !is_silent) {
         use_link(world, rng, &link, job.state);
     }
-    arena_fini(&arena);
 }
 
 void parties_act(struct world *world)

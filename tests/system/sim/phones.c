@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "lib/sqlite/db.h"
 #include "service/intent/outside.h"
@@ -142,7 +143,7 @@ void phones_act(struct world *world)
     if (!world->hub.is_up) {
         return;
     }
-    struct intent *intent = memset(xalloc(sizeof *intent), 0, sizeof *intent);
+    SCOPED_FREE struct intent *intent = memset(xalloc(sizeof *intent), 0, sizeof *intent);
     int64_t dice = rng_range(&rng, 0, 9);
     if (dice < 2) {
         want_help(world, &rng, intent);
@@ -150,7 +151,6 @@ void phones_act(struct world *world)
         want_place(world, &rng, intent);
     }
     send_form(world, &rng, intent);
-    free(intent);
     (void)hub_stands(world);
 }
 

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/edit.h"
 #include "core/store/internal.h"
@@ -40,13 +41,12 @@ static json_t *make_edits(struct world *world, const char *session, const struct
         }
     }
     const char *id = arena_printf(arena, "place-%d", (int)world->now_ms);
-    json_t *change =
+    json_auto_t *change =
         json_pack("{ss ss ss so so so so so}", "id", id, "station", "demo", "session", session,
                   "date", json_make_day(day_of_instant(plan->starts_at)), "starts",
                   make_clock(plan->starts_at), "ends", make_clock(plan->ends_at), "why",
                   json_make_text("修灯", ""), "where", json_make_text(id, ""));
     edit_append(edits, &(struct edit){{"change", id, "", ""}, NULL, change});
-    json_decref(change);
     json_decref(changes);
     json_decref(copy);
     return edits;
@@ -57,7 +57,7 @@ void relocations_act(struct world *world)
     struct rng rng = rng_fork(&world->rng, 44000000 + (uint64_t)world->now_ms);
     struct db *db = store_db(world->hub.ctl);
     struct session_plan plan;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char session[CONTENT_ID_SIZE] = "";
     /* Only the activities of editors.h are complete enough for the checks of a publication. */
     if (world->options.seed % 3 != 2 || world->options.plant != PLANT_NONE ||
@@ -74,18 +74,15 @@ void relocations_act(struct world *world)
         }
     }
     bool is_held = session[0] != '\0' && catalogue_find_session(catalogue, session, &plan);
-    json_t *body =
+    json_auto_t *body =
         is_held ? json_pack("{ss ss so sb}", "by", world->staff[0].member.id, "station", "demo",
                             "edits", make_edits(world, session, &plan, &arena), "keeps_draft", 1)
                 : NULL;
     db_clear(db);
     if (body != NULL) {
-        char *text = json_dumps(body, JSON_COMPACT);
+        SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
         actors_say_at_hub(world, OP_EDIT, text);
-        free(text);
     }
-    json_decref(body);
-    arena_fini(&arena);
 }
 
 static void check_places(struct world *world, struct db *db)

@@ -5,6 +5,7 @@
 #include "lib/sqlite/db.h"
 
 #include "actors.h"
+#include "base/scope.h"
 #include "checker.h"
 
 /* Each row is the ticket, a space, and the members that the op has besides its ticket. */
@@ -42,7 +43,7 @@ void second_thoughts_act(struct world *world, struct rng *rng)
         return;
     }
     char *members = row + strcspn(row, " ");
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     *members++ = '\0';
     if (kind == OP_STRIKE) { /* It names its ticket in `ref`. */
         buf_printf(&body, "{%s}", members);
@@ -50,7 +51,6 @@ void second_thoughts_act(struct world *world, struct rng *rng)
         buf_printf(&body, "{\"ticket\":\"%s\",%s}", row, members);
     }
     actors_seal_at_hub(world, kind, &body, kind == OP_VISITOR_PHOTO ? personal_name_mark : NULL);
-    buf_fini(&body);
 }
 
 void second_thoughts_check(struct world *world)

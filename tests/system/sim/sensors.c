@@ -7,6 +7,7 @@
 #include "lib/sqlite/db.h"
 
 #include "actors.h"
+#include "base/scope.h"
 #include "checker.h"
 #include "hub_node.h"
 #include "trace.h"
@@ -29,7 +30,7 @@ static void check_delivery(struct world *world, const struct sensor_device *devi
 static int64_t deliver(struct world *world, const char *body, instant now)
 {
     struct store *store = world->hub.ctl;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct sensor_push push;
     bool is_stored = sensor_push_parse(SENSOR_AEP, body, strlen(body), &arena, &push) == NULL &&
                      store_begin(store) == OK;
@@ -37,7 +38,6 @@ static int64_t deliver(struct world *world, const char *body, instant now)
         (void)sensor_receive(store, "aep", &push, now);
         is_stored = store_commit(store) == OK;
     }
-    arena_fini(&arena);
     int64_t ops = is_stored ? db_int(store_db(store), -1, "SELECT count(*) FROM op", "") : -1;
     return hub_stands(world) ? ops : -1;
 }

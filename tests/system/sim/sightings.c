@@ -1,5 +1,6 @@
 #include "sightings.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "features/riders/concern.h"
 #include "features/riders/sighting.h"
@@ -13,7 +14,7 @@
 static void report_or_join(struct world *world, struct kiosk_node *kiosk, struct rng *rng)
 {
     char station[META_VALUE_MAX] = "", members[160];
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct sighting *shown;
     (void)store_meta_get(kiosk->app, "station", station, sizeof station);
     size_t n = sighting_read(kiosk->app, station, &arena, &shown);
@@ -32,7 +33,6 @@ static void report_or_join(struct world *world, struct kiosk_node *kiosk, struct
                  (int)rng_range(rng, 1, 4));
         actors_say(world, kiosk, rng, OP_FILE, members, false, true);
     }
-    arena_fini(&arena);
 }
 
 void sightings_act(struct world *world)
@@ -85,7 +85,7 @@ static void check_joins(struct world *world, struct db *db)
 
 static void check_sighting_board(struct world *world, struct kiosk_node *kiosk, const char *station)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct sighting *shown;
     size_t n = sighting_read(kiosk->app, station, &arena, &shown), i = 0;
     struct query *query =
@@ -105,7 +105,6 @@ static void check_sighting_board(struct world *world, struct kiosk_node *kiosk, 
     if (i != n) {
         violation(world, kiosk->label, "shows %zu reports, and %zu are open", n, i);
     }
-    arena_fini(&arena);
 }
 
 static void count_deadline(instant deadline, instant done_at, instant now, struct concern_count *to)
@@ -130,7 +129,7 @@ enum { COLUMNS_NUMBERED(DEADLINE_COLUMNS) };
 
 static void check_concern_board(struct world *world, struct kiosk_node *kiosk, const char *station)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct concerns shown, expected = {0};
     instant now = WORLD_START_S + world->now_ms / 1000;
     concern_read(kiosk->app, station, "question", now, &arena, &shown);
@@ -158,7 +157,6 @@ static void check_concern_board(struct world *world, struct kiosk_node *kiosk, c
         shown.settled.missed != expected.settled.missed) {
         violation(world, kiosk->label, "miscounts the deadlines of %d concerns", (int)expected.n);
     }
-    arena_fini(&arena);
 }
 
 void sightings_check(struct world *world)

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/content/diff/edit.h"
@@ -57,11 +58,10 @@ struct editing {
 static void set_key(struct editing *editing, const char *key, json_t *value)
 {
     struct thing thing = {editing->is_room ? "room" : "series", editing->id, "", key};
-    json_t *was = copy_get(editing->copy, &thing);
+    json_auto_t *was = copy_get(editing->copy, &thing);
     if (was != value && !json_equal(was, value)) {
         edit_append(editing->edits, &(struct edit){thing, was, value});
     }
-    json_decref(was);
     json_decref(value);
 }
 
@@ -138,10 +138,9 @@ static void add_dates(json_t *body, struct rng *rng, instant now)
 
 static void send(struct world *world, enum op_kind kind, json_t *body)
 {
-    char *text = json_dumps(body, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
     trace(world, "H", "will send %s", text);
     actors_say_at_hub(world, kind, text);
-    free(text);
     json_decref(body);
 }
 
@@ -183,7 +182,7 @@ static void take_back(struct world *world, struct rng *rng)
 /* The hub ignores the members that say what the holder has heard. The checker reads them. */
 static void tell(struct world *world, struct rng *rng, instant now)
 {
-    struct change_row *rows = NULL;
+    SCOPED_FREE struct change_row *rows = NULL;
     struct session_plan plan;
     size_t n = change_list_all(world->hub.ctl, now, &rows);
     const struct change_row *row = n > 0 ? &rows[rng_range(rng, 0, (int64_t)n - 1)] : NULL;
@@ -200,12 +199,11 @@ static void tell(struct world *world, struct rng *rng, instant now)
                        (json_int_t)row->ends_at, "where",
                        is_held ? text_in(plan.where, LANG_ZH) : "", "off", row->is_called_off));
     }
-    free(rows);
 }
 
 static void change(struct world *world, struct rng *rng, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct catalogue *catalogue = store_catalogue(world->hub.ctl);
     const struct series *room = catalogue != NULL ? find_own(catalogue, true) : NULL;
     const struct series *class = catalogue != NULL ? find_own(catalogue, false) : NULL;
@@ -229,7 +227,6 @@ static void change(struct world *world, struct rng *rng, instant now)
     } else if (rng_chance(rng, 400)) {
         tell(world, rng, now);
     }
-    arena_fini(&arena);
 }
 
 void timetables_act(struct world *world)

@@ -9,6 +9,7 @@
 #include <jansson.h>
 
 #include "base/log.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/search_items.h"
 #include "core/content/catalogue/subjects.h"
@@ -97,14 +98,13 @@ static void open_station(struct scene *s, const char *folder, const char *statio
 /* Takes the edits. They count from one day until before another, or with 0 and 0 for good. */
 static bool publish(struct scene *s, json_t *edits, int from, int until)
 {
-    char *text = json_dumps(edits, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(edits, JSON_COMPACT);
     const char *days = until == 0 ? ""
                                   : TEXT(",\"starts_at\":%lld,\"ends_at\":%lld",
                                          (long long)instant_of_day(s->first + from, 0),
                                          (long long)instant_of_day(s->first + until, 0));
     struct verdict verdict =
         editor_send(&s->editor, OP_EDIT, TEXT("\"station\":\"demo\",\"edits\":%s%s", text, days));
-    free(text);
     json_decref(edits);
     return verdict.code == VERDICT_ACCEPTED;
 }
@@ -190,7 +190,7 @@ static const char *find_item_path(struct scene *s, const struct search_item *ite
 static const char *read_phone(struct scene *s)
 {
     const char **paths = arena_array(&s->arena, PATHS_MAX, sizeof *paths);
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     size_t n = 0;
     const struct search_item *items =
         search_items(&s->arena, store_catalogue(s->world.hub.store), "demo", LANG_ZH, &n);
@@ -213,9 +213,7 @@ static const char *read_phone(struct scene *s)
         }
     }
     CHECK(n > 10);
-    const char *kept = arena_strdup(&s->arena, text.data);
-    buf_fini(&text);
-    return kept;
+    return arena_strdup(&s->arena, text.data);
 }
 
 static const char *search(struct scene *s, enum surface surface, const char *words)
@@ -300,7 +298,7 @@ static const json_t *choose_object(json_t *copy, const char *kind, const char *s
 
 static void plan_texts(struct scene *s, int from, int until)
 {
-    json_t *copy = station_content(&s->world, AT_HUB, "demo");
+    json_auto_t *copy = station_content(&s->world, AT_HUB, "demo");
     const char *shown = kiosk_read_all(s->kiosks[KIOSK]);
     for (size_t i = 0; editable_at(i) != NULL; i++) {
         struct editable_key keys[EDITABLE_KEYS_MAX];
@@ -323,7 +321,6 @@ static void plan_texts(struct scene *s, int from, int until)
             check_fail("the texts of the %s %s are refused", kind, json_word(object, "id"));
         }
     }
-    json_decref(copy);
 }
 
 static void plan_page(struct scene *s, int from, int until)

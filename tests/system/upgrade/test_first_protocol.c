@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/session.h"
 #include "core/domain/number.h"
@@ -24,22 +25,20 @@ struct old_kiosk {
 /* The caller releases the answer. */
 static json_t *send_request(struct test_hub *hub, struct hub_request request, int expected_status)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct hub_answer answer;
     bool has_changed = false;
     instant due = 0;
     request.body_len = strlen(request.body);
     hub_step(hub->hub, &arena, &request, 1, &answer, &has_changed, &due);
     CHECK_INT(answer.http_status, expected_status);
-    json_t *body = json_loadb(answer.body, answer.body_len, 0, NULL);
-    arena_fini(&arena);
-    return body;
+    return json_loadb(answer.body, answer.body_len, 0, NULL);
 }
 
 static json_t *say_hello(struct old_kiosk *kiosk, int version, int expected_status)
 {
     const struct env *env = &kiosk->hub->env;
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     env->random(env->ctx, kiosk->nonce, NONCE_SIZE);
     exchange_make(env, &kiosk->mine);
     struct wire_part parts[] = {{kiosk->id, strlen(kiosk->id)},
@@ -52,10 +51,8 @@ static json_t *say_hello(struct old_kiosk *kiosk, int version, int expected_stat
     buf_putc(&body, ',');
     wire_sign(kiosk->keys.sign_secret, "yizhan hello 1", parts, 3, &body, "signature");
     buf_putc(&body, '}');
-    json_t *answer = send_request(
-        kiosk->hub, (struct hub_request){.path = "/v1/hello", .body = body.data}, expected_status);
-    buf_fini(&body);
-    return answer;
+    return send_request(kiosk->hub, (struct hub_request){.path = "/v1/hello", .body = body.data},
+                        expected_status);
 }
 
 static void take_hello(struct old_kiosk *kiosk, const json_t *answer, struct session_keys *out)
@@ -84,7 +81,7 @@ static void test_first_release_is_served(struct old_kiosk *kiosk)
                                "\"cursor\":{\"run\":\"\",\"seq\":0},\"wait_ms\":0}";
     struct session_keys keys = {0};
     char mac[MAC_HEX_SIZE];
-    json_t *hello = say_hello(kiosk, 1, 200);
+    json_auto_t *hello = say_hello(kiosk, 1, 200);
     take_hello(kiosk, hello, &keys);
     session_mac(keys.kiosk_to_hub, "/v1/sync", 1, body, strlen(body), mac);
     struct hub_request request = {.path = "/v1/sync",
@@ -92,12 +89,10 @@ static void test_first_release_is_served(struct old_kiosk *kiosk)
                                   .counter = "1",
                                   .mac = mac,
                                   .body = body};
-    json_t *answer = send_request(kiosk->hub, request, 200);
+    json_auto_t *answer = send_request(kiosk->hub, request, 200);
     CHECK(json_is_array(json_object_get(answer, "verdicts")));
     CHECK(json_array_size(json_object_get(answer, "rows")) > 0);
     CHECK(wire_int(json_object_get(answer, "cursor"), "seq", -1) >= 0);
-    json_decref(answer);
-    json_decref(hello);
 }
 
 /* `members` are added to the request, whose cursor is that of `earlier`, which is released. */
@@ -105,9 +100,9 @@ static json_t *sync_with(struct old_kiosk *kiosk, json_t *earlier, const char *m
 {
     const json_t *cursor = json_object_get(earlier, "cursor");
     struct session_keys keys = {0};
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     char mac[MAC_HEX_SIZE];
-    json_t *hello = say_hello(kiosk, 1, 200);
+    json_auto_t *hello = say_hello(kiosk, 1, 200);
     take_hello(kiosk, hello, &keys);
     buf_printf(&body,
                "{\"incarnation\":7,\"ops\":[],\"remaining\":0,"
@@ -121,17 +116,14 @@ static json_t *sync_with(struct old_kiosk *kiosk, json_t *earlier, const char *m
                                                        .mac = mac,
                                                        .body = body.data},
                                   200);
-    buf_fini(&body);
-    json_decref(hello);
     json_decref(earlier);
     return answer;
 }
 
 static bool mentions(json_t *answer, const char *text)
 {
-    char *all = json_dumps(answer, JSON_COMPACT);
+    SCOPED_FREE char *all = json_dumps(answer, JSON_COMPACT);
     bool is_there = strstr(all, text) != NULL;
-    free(all);
     json_decref(answer);
     return is_there;
 }
@@ -168,7 +160,7 @@ static void test_a_question_about_a_ticket_is_refused(struct old_kiosk *kiosk)
     number_make(NUMBER_OF_HUB, 5, ticket);
     (void)snprintf(question, sizeof question,
                    "{\"ask\":\"ticket\",\"ticket\":\"%s\",\"token\":\"\"}", ticket);
-    json_t *hello = say_hello(kiosk, 1, 200);
+    json_auto_t *hello = say_hello(kiosk, 1, 200);
     take_hello(kiosk, hello, &keys);
     session_mac(keys.kiosk_to_hub, "/v1/ask", 1, question, strlen(question), mac);
     struct hub_request request = {.path = "/v1/ask",
@@ -177,7 +169,6 @@ static void test_a_question_about_a_ticket_is_refused(struct old_kiosk *kiosk)
                                   .mac = mac,
                                   .body = question};
     json_decref(send_request(kiosk->hub, request, 400));
-    json_decref(hello);
 }
 
 /* Without the list of ops, a kiosk up to release 0.8 offers no emergency button. */
@@ -188,9 +179,8 @@ static void test_the_list_of_ops_arrives(struct old_kiosk *kiosk)
 
 static void test_unknown_version_is_refused(struct old_kiosk *kiosk)
 {
-    json_t *answer = say_hello(kiosk, WIRE_VERSION + 1, 400);
+    json_auto_t *answer = say_hello(kiosk, WIRE_VERSION + 1, 400);
     CHECK_STR(wire_text(answer, "error"), "version");
-    json_decref(answer);
 }
 
 int main(void)

@@ -4,16 +4,14 @@
 
 static void test_an_older_kiosk_can_remove_a_gift(void)
 {
-    json_t *copy =
+    json_auto_t *copy =
         json_pack("{s{ss ss ss}}", "gift/tea", "id", "tea", "name", "Tea", "closes", "17:00");
-    json_t *seen = json_pack("{ss ss}", "id", "tea", "name", "Tea");
+    json_auto_t *seen = json_pack("{ss ss}", "id", "tea", "name", "Tea");
     struct edit removal = {.thing = {"gift", "tea", "", ""}, .was = seen};
     CHECK_INT(edit_fit(copy, &removal), EDIT_FITS);
     CHECK(json_object_get(json_object_get(copy, "gift/tea"), "closes") != NULL);
     json_object_set_new(seen, "name", json_string("Soup"));
     CHECK_INT(edit_fit(copy, &removal), EDIT_CLASHES);
-    json_decref(seen);
-    json_decref(copy);
 }
 
 int main(void)

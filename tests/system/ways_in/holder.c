@@ -133,8 +133,6 @@ int64_t holder_read_int(const struct slip *slip, const char *expression)
 const char *holder_read_detail(const struct slip *slip, const char *key)
 {
     struct ledger_call call = {.store = world.store, .keys = &world.hub_keys, .arena = &arena};
-    json_t *person = ledger_open(&call, holder_read_int(slip, "op"));
-    const char *detail = TEXT("%s", row_text(person, key));
-    json_decref(person);
-    return detail;
+    json_auto_t *person = ledger_open(&call, holder_read_int(slip, "op"));
+    return TEXT("%s", row_text(person, key));
 }

@@ -1,5 +1,6 @@
 #include "system/ways_in/kiosk.h"
 
+#include "base/scope.h"
 #include "kiosk/app/screen.h"
 #include "kiosk/screens/dump.h"
 #include "support/check.h"
@@ -11,11 +12,9 @@ struct arena arena;
 
 const char *read_screen(void)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     dump_page(NULL, app_frame(&world.app), &text);
-    const char *copy = arena_strdup(&arena, text.data);
-    buf_fini(&text);
-    return copy;
+    return arena_strdup(&arena, text.data);
 }
 
 bool try_to_go(const char *way)

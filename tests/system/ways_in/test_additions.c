@@ -3,6 +3,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/additions.h"
 #include "core/i18n/msg/requests.h"
@@ -271,29 +272,26 @@ static void test_a_duplicate_at_the_staffs_kiosk(struct scene *s)
     work(s, OP_MERGE, s->ticket, FORMAT(",\"into\":\"%s\"", lead));
     phone_send(&s->phone, open_form(s), "words=Third+floor");
     CHECK(reads(s, &s->manager, lead, "Third floor") && list_shows(s, MSG_ADDITION_MARK));
-    struct buf out = {0};
+    SCOPED_BUF out = {0};
     CHECK(query_ticket_opened_json(s->hub, s->phone.host.keys, lead, &out, NULL));
     CHECK(strstr(out.data, "add_words") == NULL);
     struct desk desk = {
         .store = s->hub, .env = &s->phone.env, .keys = s->phone.host.keys, .now = TEST_NOW};
-    json_t *question = json_pack("{ss ss}", "what", "matter", "ticket", lead);
+    json_auto_t *question = json_pack("{ss ss}", "what", "matter", "ticket", lead);
     CHECK(member_find(s->hub, "zhao", &desk.member));
     desk_answer(&desk, question, &out);
     CHECK(strstr(out.data, "Third floor") != NULL && list_shows(s, MSG_ADDITION_MARK));
     work(s, OP_REPLY, lead, ",\"note\":\"Thanks\"");
     CHECK(!list_shows(s, MSG_ADDITION_MARK));
-    json_decref(question);
-    buf_fini(&out);
 }
 
 /* A kiosk of 0.6 shows the first of "step", "is" and "kind" as it is, and any note. */
 static void test_the_event_for_an_older_kiosk(struct scene *s)
 {
-    struct buf out = {0};
+    SCOPED_BUF out = {0};
     phone_send(&s->phone, open_form(s), "words=Third+floor");
     CHECK(query_ticket_opened_json(s->hub, s->phone.host.keys, s->ticket, &out, NULL));
     CHECK(strstr(out.data, ",\"kind\":\"add_words\",\"note\":\"\"}") != NULL);
-    buf_fini(&out);
 }
 
 /* Files a request with a phone number, and makes it the scene's. `more` has further members. */

@@ -3,6 +3,7 @@
  * what then happens, and her words must be in no message and no op.
  *
  *   test_cries [CONTENT STATION]   With arguments it tries a sample at that station. */
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/emergency/alarm.h"
@@ -109,11 +110,9 @@ static void set_link(struct scene *s, enum link_state state)
 
 static const char *read_screen(struct scene *s)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     dump_page(NULL, app_frame(&s->world.app), &text);
-    const char *copy = TEXT("%s", text.data);
-    buf_fini(&text);
-    return copy;
+    return TEXT("%s", text.data);
 }
 
 static const char *make_number(struct scene *s, bool has_number)

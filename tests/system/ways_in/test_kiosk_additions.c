@@ -31,10 +31,9 @@ static bool has_sealed(struct world *world, const char *words)
 {
     struct db *db = store_db(world->store);
     char text[INTENT_JSON_MAX] = "";
-    json_t *opened = envelope_open(world->store, &world->hub_keys,
-                                   db_int(db, 0, "SELECT max(op) FROM envelope", ""), NULL);
+    json_auto_t *opened = envelope_open(world->store, &world->hub_keys,
+                                        db_int(db, 0, "SELECT max(op) FROM envelope", ""), NULL);
     (void)json_dumpb(opened, text, sizeof text - 1, JSON_COMPACT);
-    json_decref(opened);
     return strstr(text, words) != NULL &&
            db_int(db, 0, "SELECT count(*) FROM op WHERE instr(body, ?1) > 0", "s", words) == 0;
 }

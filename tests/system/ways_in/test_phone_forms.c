@@ -5,6 +5,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/content/catalogue/field_range.h"
@@ -58,7 +59,7 @@ static struct filed read_last(void)
     struct ledger_call call = {
         .store = world.store, .keys = &world.hub_keys, .arena = &paper.arena};
     int64_t op = query_int(row, FILED_COLUMN_OP);
-    json_t *body = json_loads(query_text(row, FILED_COLUMN_BODY), 0, NULL);
+    json_auto_t *body = json_loads(query_text(row, FILED_COLUMN_BODY), 0, NULL);
     struct filed filed = {TEXT("%s", query_text(row, FILED_COLUMN_TICKET)),
                           json_pack("{ss ss ss sI sO?}", "kind", query_text(row, FILED_COLUMN_KIND),
                                     "urgency", query_text(row, FILED_COLUMN_URGENCY), "grid",
@@ -66,7 +67,6 @@ static struct filed read_last(void)
                                     (json_int_t)(query_int(row, FILED_COLUMN_DUE_AT) / MINUTE_S),
                                     "fields", json_object_get(body, "fields"))};
     query_end(row);
-    json_decref(body);
     json_object_set_new(filed.facts, "person", ledger_open(&call, op));
     return filed;
 }
@@ -138,7 +138,7 @@ static void put_answer(struct buf *out, const struct field *field, const json_t 
 static const char *write_form(const struct request_kind *kind, const json_t *facts)
 {
     const json_t *person = json_object_get(facts, "person");
-    struct buf out = {0};
+    SCOPED_BUF out = {0};
     buf_printf(&out, "join=own&f.consent=1&phone=%s&f.name=%s&f.address=%s",
                row_text(person, "phone"), row_text(person, "name"), row_text(person, "address"));
     for (const struct field *field = kind->fields; field < kind->fields + kind->fields_len;
@@ -146,9 +146,7 @@ static const char *write_form(const struct request_kind *kind, const json_t *fac
         put_answer(&out, field, json_object_get(json_object_get(facts, "fields"), field->id));
         put_answer(&out, field, json_object_get(json_object_get(person, "fields"), field->id));
     }
-    const char *text = TEXT("%s", out.data);
-    buf_fini(&out);
-    return text;
+    return TEXT("%s", out.data);
 }
 
 /* ---- the test ---- */
@@ -268,11 +266,10 @@ static void check_says(const struct subject *subject, const char *surface, const
 
 static const char *read_title(void)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     dump_page(NULL, app_frame(&world.app), &text);
     const char *title = strstr(text.data, "  title ");
     title = title != NULL ? TEXT("%.*s", (int)strcspn(title, "\n"), title) : "";
-    buf_fini(&text);
     return title;
 }
 

@@ -88,15 +88,13 @@ static unsigned read_stored(void)
 {
     struct ledger_call call = {
         .store = world.store, .keys = &world.hub_keys, .arena = &paper.arena};
-    json_t *person = ledger_open(&call, find_last_op());
+    json_auto_t *person = ledger_open(&call, find_last_op());
     bool has_key =
         db_int(world.store->db, 0, "SELECT 1 FROM envelope WHERE op = ?1 AND contact IS NOT NULL",
                "i", find_last_op()) != 0;
-    unsigned stored = (row_text(person, "children")[0] != '\0' ? CHILD : 0U) |
-                      (row_text(person, "phone")[0] != '\0' && has_key ? NUMBER : 0U) |
-                      (row_text(person, "name")[0] != '\0' ? NAME : 0U);
-    json_decref(person);
-    return stored;
+    return (row_text(person, "children")[0] != '\0' ? CHILD : 0U) |
+           (row_text(person, "phone")[0] != '\0' && has_key ? NUMBER : 0U) |
+           (row_text(person, "name")[0] != '\0' ? NAME : 0U);
 }
 
 static void check_told(const struct ticket_trial *trial, const char *surface, const char *text)

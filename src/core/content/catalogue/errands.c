@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/i18n/msg/common.h"
@@ -126,7 +127,7 @@ static size_t drop_unique(struct named_errand *all, size_t n, struct arena *scra
 
 void errands_link(struct catalogue *catalogue, const char *const *identities, struct arena *arena)
 {
-    struct arena scratch = {0};
+    SCOPED_ARENA scratch = {0};
     struct named_errand *all = arena_array(&scratch, catalogue->pages_len + 1, sizeof *all);
     size_t n = 0;
     for (size_t i = 0; i < catalogue->pages_len; i++) {
@@ -152,7 +153,6 @@ void errands_link(struct catalogue *catalogue, const char *const *identities, st
             }
         }
     }
-    arena_fini(&scratch);
 }
 
 const struct page *errands_resolve(const struct page *page, const char *station)

@@ -17,7 +17,7 @@ struct subject *subjects_read(const struct catalogue *catalogue, const char *sta
                                 .id = "",
                                 .why = why,
                                 .why_size = sizeof why};
-        json_t *row = json_loads(catalogue->subject_rows[i], 0, NULL);
+        json_auto_t *row = json_loads(catalogue->subject_rows[i], 0, NULL);
         struct subject *subject = &list[*n];
         reader.id = subject->id = read_string(&reader, row, "id");
         subject->offered_as = read_string(&reader, row, "offered_as");
@@ -35,7 +35,6 @@ struct subject *subjects_read(const struct catalogue *catalogue, const char *sta
         } else if (catalogue_is_for(of, station)) {
             (*n)++;
         }
-        json_decref(row);
     }
     return list;
 }

@@ -1,5 +1,6 @@
 #include "core/content/catalogue/week_json.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/opening_words.h"
 #include "core/parse/spans.h"
@@ -22,10 +23,10 @@ bool week_read_json(const json_t *json, struct opening_week *out)
 
 json_t *week_make_json(const struct opening_week *week)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     json_t *json = json_object();
     for (int row = 0; row < OPENING_ROWS; row++) {
-        json_t *day = json_object();
+        json_auto_t *day = json_object();
         for (enum opening_kind kind = 0; kind < OPENING_KINDS; kind++) {
             if (week->days[row][kind].n > 0) {
                 json_object_set_new(day, opening_kind_word(kind),
@@ -35,12 +36,10 @@ json_t *week_make_json(const struct opening_week *week)
         if (json_object_size(day) > 0) {
             json_object_set(json, opening_row_word(row), day);
         }
-        json_decref(day);
     }
     if (week->has_shifted_as_monday) {
         json_object_set_new(json, "shifted_as_monday", json_true());
     }
-    arena_fini(&arena);
     return json;
 }
 

@@ -196,7 +196,7 @@ static const char *say_entries(const struct wording *wording, struct slot slot, 
     const char *label = label_of(wording, slot), *words = "";
     for (int is_new = 1; is_new >= 0; is_new--) {
         const json_t *list = is_new ? now : was;
-        json_t *alone = json_array();
+        json_auto_t *alone = json_array();
         for (size_t i = 0; i < json_array_size(list); i++) {
             json_t *entry = json_array_get(list, i);
             const json_t *other = find_entry(wording, is_new ? was : now, entry);
@@ -215,7 +215,6 @@ static const char *say_entries(const struct wording *wording, struct slot slot, 
             words = join(wording, words,
                          SAY(wording, is_new ? MSG_EDIT_ADDED : MSG_EDIT_TAKEN, label, names));
         }
-        json_decref(alone);
     }
     return words[0] != '\0' ? words : SAY(wording, MSG_EDIT_REORDERED, label);
 }
@@ -498,15 +497,13 @@ struct contrast *describe_contrast(const struct wording *wording, const struct e
     const struct thing *thing = &edit->thing;
     char name[THING_NAME_SIZE];
     thing_name(thing, name);
-    json_t *before = json_object();
+    json_auto_t *before = json_object();
     json_object_set(before, name, json_object_get(wording->copy, name));
-    json_t *after = json_copy(before);
+    json_auto_t *after = json_copy(before);
     (void)copy_set(before, thing, edit->was);
     (void)copy_set(after, thing, edit->now);
     contrast_members(&to, "", editable_shape(wording->features, thing_kind(thing)),
                      copy_object(before, thing->kind, thing->id),
                      copy_object(after, thing->kind, thing->id));
-    json_decref(before);
-    json_decref(after);
     return all;
 }

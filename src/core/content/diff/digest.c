@@ -32,8 +32,6 @@ bool digest_is_one(const json_t *value)
 
 bool digest_matches(const json_t *digest, const json_t *value)
 {
-    json_t *own = value != NULL ? digest_make(value) : NULL;
-    bool matches = json_equal(own, digest);
-    json_decref(own);
-    return matches;
+    json_auto_t *own = value != NULL ? digest_make(value) : NULL;
+    return json_equal(own, digest);
 }

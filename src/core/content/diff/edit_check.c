@@ -1,4 +1,5 @@
 /* Checks edits, and applies those that leave the content sound. */
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/edit.h"
@@ -8,7 +9,7 @@ static struct content_problems check(const struct mechanism *const *features, co
                                      struct arena *arena)
 {
     struct content_problems problems = {0};
-    json_t *touched = json_object();
+    json_auto_t *touched = json_object();
     for (size_t i = 0; i < json_array_size(edits); i++) {
         char name[THING_NAME_SIZE];
         struct edit edit = edit_at(edits, i);
@@ -18,7 +19,6 @@ static struct content_problems check(const struct mechanism *const *features, co
     if (json_object_size(touched) > 0) {
         problems = content_check_copy(features, copy, touched, today, lang, arena);
     }
-    json_decref(touched);
     return problems;
 }
 
@@ -130,7 +130,7 @@ static json_t *apply_sound(const struct mechanism *const *features, const json_t
     json_t *trying = json_copy((json_t *)edits);
     *left = 0;
     for (;;) {
-        struct arena arena = {0};
+        SCOPED_ARENA arena = {0};
         json_t *after = json_copy((json_t *)copy);
         int unfit = 0;
         for (size_t i = 0; i < json_array_size(trying); i++) {
@@ -145,7 +145,6 @@ static json_t *apply_sound(const struct mechanism *const *features, const json_t
         if (problems.errors > 0) {
             drop_blamed(trying, &problems, left);
         }
-        arena_fini(&arena);
         if (problems.errors == 0) {
             *left += unfit;
             json_decref(trying);

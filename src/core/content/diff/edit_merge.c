@@ -48,13 +48,10 @@ json_t *edit_merge_value(struct merge *merge, const struct edit *edit, const jso
 bool edit_is_merged(const json_t *copy, const struct edit *edit)
 {
     struct merge merge = {.rule = MERGE_YIELD};
-    json_t *current = copy_get(copy, &edit->thing);
-    json_t *merged = edit_merge_value(&merge, edit, current);
-    bool is = edit_is_in(copy, edit) || (!merge_is_same(edit->was, edit->now) && !merge.has_clash &&
-                                         merge_is_same(merged, current));
-    json_decref(merged);
-    json_decref(current);
-    return is;
+    json_auto_t *current = copy_get(copy, &edit->thing);
+    json_auto_t *merged = edit_merge_value(&merge, edit, current);
+    return edit_is_in(copy, edit) || (!merge_is_same(edit->was, edit->now) && !merge.has_clash &&
+                                      merge_is_same(merged, current));
 }
 
 /* ---- the order and sizes of tiles ---- */
@@ -65,10 +62,8 @@ bool edit_is_stale_size(const json_t *before, const json_t *edits, const struct 
         return false;
     }
     struct thing order = {edit->thing.kind, edit->thing.id, "", KEY_ORDER};
-    json_t *ids = copy_get(before, &order);
-    bool is_stale = !json_equal(ids, edit_at(edits, edits_find(edits, &order)).was);
-    json_decref(ids);
-    return is_stale;
+    json_auto_t *ids = copy_get(before, &order);
+    return !json_equal(ids, edit_at(edits, edits_find(edits, &order)).was);
 }
 
 static bool has_size(const json_t *tile, const char *size)
@@ -90,8 +85,8 @@ static bool are_large_first(const json_t *tiles)
 /* Keeps the number of large tiles, and gives that size to the first ones. */
 static void resize_tiles(json_t *copy, const struct thing *order)
 {
-    json_t *tiles = json_incref(json_object_get(copy_holder(copy, order), KEY_ORDER));
-    json_t *word = json_string("large");
+    json_auto_t *tiles = json_incref(json_object_get(copy_holder(copy, order), KEY_ORDER));
+    json_auto_t *word = json_string("large");
     int large = 0;
     for (size_t i = 0; i < json_array_size(tiles); i++) {
         large += has_size(json_array_get(tiles, i), "large");
@@ -104,14 +99,12 @@ static void resize_tiles(json_t *copy, const struct thing *order)
             (void)copy_set(copy, &size, is_large ? word : NULL);
         }
     }
-    json_decref(word);
-    json_decref(tiles);
 }
 
 /* The edits before this one have removed its tiles, and have put its new ones last. */
 static void merge_tiles(struct merge *merge, json_t *copy, const struct edit *edit)
 {
-    json_t *ids = copy_get(copy, &edit->thing);
+    json_auto_t *ids = copy_get(copy, &edit->thing);
     bool follows_places =
         are_large_first(json_object_get(copy_holder(copy, &edit->thing), KEY_ORDER));
     for (size_t i = json_array_size(ids); i-- > 0;) {
@@ -122,26 +115,21 @@ static void merge_tiles(struct merge *merge, json_t *copy, const struct edit *ed
     }
     /* A new tile may land among the large ones if a colleague has moved its neighbour. */
     bool may_resize = !edit_is_silent(edit) || !ids_are_in_order(ids, edit->was);
-    json_t *merged = edit_merge_value(merge, edit, ids);
+    json_auto_t *merged = edit_merge_value(merge, edit, ids);
     (void)copy_set(copy, &edit->thing, merged);
     if (follows_places && may_resize) {
         resize_tiles(copy, &edit->thing);
     }
-    json_decref(merged);
-    json_decref(ids);
 }
 
 /* A colleague who has moved other tiles has not changed the one that this edit removes. */
 static bool is_only_resized(const json_t *copy, const struct edit *removal)
 {
-    json_t *was = json_copy((json_t *)removal->was);
-    json_t *current = json_copy((json_t *)copy_holder(copy, &removal->thing));
+    json_auto_t *was = json_copy((json_t *)removal->was);
+    json_auto_t *current = json_copy((json_t *)copy_holder(copy, &removal->thing));
     json_object_del(was, "size");
     json_object_del(current, "size");
-    bool is = removal->thing.item[0] != '\0' && json_equal(was, current);
-    json_decref(was);
-    json_decref(current);
-    return is;
+    return removal->thing.item[0] != '\0' && json_equal(was, current);
 }
 
 /* ---- edits ---- */
@@ -159,11 +147,9 @@ enum edit_fit edit_merge(struct merge *merge, json_t *copy, const struct edit *e
                (is_removal && (merge->rule == MERGE_UNDO || is_only_resized(copy, edit)))) {
         (void)edit_apply(copy, edit);
     } else {
-        json_t *current = copy_get(copy, &edit->thing);
-        json_t *merged = edit_merge_value(merge, edit, current);
+        json_auto_t *current = copy_get(copy, &edit->thing);
+        json_auto_t *merged = edit_merge_value(merge, edit, current);
         (void)edit_apply(copy, &(struct edit){edit->thing, current, merged});
-        json_decref(merged);
-        json_decref(current);
     }
     return merge->has_clash ? EDIT_CLASHES : EDIT_FITS;
 }
@@ -182,13 +168,12 @@ json_t *edits_merge(json_t *copy, const json_t *edits)
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
         thing_name(&edit.thing, name);
-        json_t *object = json_incref(json_object_get(copy, name));
+        json_auto_t *object = json_incref(json_object_get(copy, name));
         if (!edit_is_stale_size(before, edits, &edit) &&
             edit_merge(&(struct merge){.rule = MERGE_STRICT}, copy, &edit) != EDIT_FITS) {
             edit_append(others, &edit);
             json_object_set(copy, name, object);
         }
-        json_decref(object);
     }
     json_decref(before);
     return others;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/copy.h"
 #include "core/content/diff/merge_order.h"
@@ -78,18 +79,16 @@ static json_t *merge_entry(struct merge *merge, struct merge_entry entry, bool a
 
 static json_t *merge_lists(struct merge *merge, struct merge_versions of, bool are_lines)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct merge_entry *entries = NULL;
     json_t *list = json_array();
     for (size_t i = 0, n = merge_order_entries(merge, of, &arena, &entries); i < n; i++) {
-        json_t *value = merge_entry(merge, entries[i], are_lines);
+        json_auto_t *value = merge_entry(merge, entries[i], are_lines);
         const char *word = are_lines ? NULL : json_string_value(value);
         if (value != NULL && (word == NULL || json_place(list, word) < 0)) {
             json_array_append(list, value);
         }
-        json_decref(value);
     }
-    arena_fini(&arena);
     if (json_array_size(list) == 0) {
         json_decref(list);
         return NULL;
@@ -145,9 +144,9 @@ static const char *merge_language(struct merge *merge, struct merge_versions of,
                                    split_lines(of.current, lang)};
     bool has_lines = json_array_size(lines.base) > 0 && json_array_size(lines.mine) > 0 &&
                      json_array_size(lines.current) > 0;
-    json_t *merged = has_lines && is_contested(lines) ? merge_lists(merge, lines, true)
-                                                      : merge_whole(merge, lines);
-    struct buf joined = {0};
+    json_auto_t *merged = has_lines && is_contested(lines) ? merge_lists(merge, lines, true)
+                                                           : merge_whole(merge, lines);
+    SCOPED_BUF joined = {0};
     for (size_t i = 0; i < json_array_size(merged); i++) {
         buf_printf(&joined, "%s%s", i > 0 ? "\n" : "",
                    json_string_value(json_array_get(merged, i)));
@@ -161,8 +160,6 @@ static const char *merge_language(struct merge *merge, struct merge_versions of,
     } else {
         words = arena_strdup(arena, joined.len > 0 ? joined.data : "");
     }
-    buf_fini(&joined);
-    json_decref(merged);
     free_versions(lines);
     return words;
 }
@@ -186,7 +183,7 @@ static json_t *merge_texts(struct merge *merge, struct merge_versions of)
         (merge->rule == MERGE_UNDO || of.mine == NULL)) {
         return keep(of.mine);
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct merge chinese = {.rule = merge->rule}, english = chinese;
     if (differs(of.base, of.mine, LANG_ZH) && !differs(of.base, of.current, LANG_ZH)) {
         english.rule = MERGE_PREVAIL;
@@ -205,7 +202,6 @@ static json_t *merge_texts(struct merge *merge, struct merge_versions of)
         merge->has_stale_english |=
             en[0] != '\0' && (is_late || misses_rewording(of.base, of.current, of.mine));
     }
-    arena_fini(&arena);
     return text;
 }
 

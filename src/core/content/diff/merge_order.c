@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/copy.h"
 
@@ -33,10 +34,8 @@ static const json_t *value_at(const struct side *side, int place)
 
 static const char *dump(struct arena *arena, const json_t *value)
 {
-    char *text = json_dumps(value, JSON_COMPACT | JSON_SORT_KEYS | JSON_ENCODE_ANY);
-    const char *kept = arena_strdup(arena, text != NULL ? text : "");
-    free(text);
-    return kept;
+    SCOPED_FREE char *text = json_dumps(value, JSON_COMPACT | JSON_SORT_KEYS | JSON_ENCODE_ANY);
+    return arena_strdup(arena, text != NULL ? text : "");
 }
 
 /* ---- matching entries ---- */

@@ -7,7 +7,7 @@ static void add_twin(json_t *edits, struct edit edit, const char *station)
 {
     char id[CONTENT_NAME_MAX + 1];
     edit_make_id(edit.thing.kind, edit.thing.id, station, id);
-    json_t *whole = edit_is_whole(&edit) ? json_deep_copy(edit.now) : NULL;
+    json_auto_t *whole = edit_is_whole(&edit) ? json_deep_copy(edit.now) : NULL;
     edit.thing.id = id;
     if (whole != NULL) {
         json_object_set_new(whole, "id", json_string(id));
@@ -16,7 +16,6 @@ static void add_twin(json_t *edits, struct edit edit, const char *station)
         edit.now = whole;
     }
     edit_append(edits, &edit);
-    json_decref(whole);
 }
 
 static bool is_of_station(const json_t *from, const struct edit *edit)

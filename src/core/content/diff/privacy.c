@@ -105,7 +105,7 @@ struct privacy_loss privacy_find_loss(const json_t *marks, const json_t *before,
                                       const json_t *after)
 {
     struct privacy_loss loss = {PRIVACY_KEPT, 0};
-    json_t *known = json_is_object(marks) ? json_copy((json_t *)marks) : json_object();
+    json_auto_t *known = json_is_object(marks) ? json_copy((json_t *)marks) : json_object();
     const json_t *fields = json_object_get(after, "fields");
     privacy_add_marks(known, before);
     if (after != NULL && json_object_get(known, KEY_CONFIDENTIAL) != NULL &&
@@ -115,7 +115,6 @@ struct privacy_loss privacy_find_loss(const json_t *marks, const json_t *before,
     for (size_t i = 0; loss.kind == PRIVACY_KEPT && i < json_array_size(fields); i++) {
         loss = (struct privacy_loss){judge_field(known, before, json_array_get(fields, i)), i};
     }
-    json_decref(known);
     return loss;
 }
 

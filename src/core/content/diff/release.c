@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/groups.h"
 #include "core/content/diff/editable.h"
@@ -23,20 +24,19 @@ static bool is_only_about(const json_t *notice, const char *id)
 static void remove_from_list(json_t *copy, const struct content_problem *problem, const char *key)
 {
     struct thing thing = {problem->kind, problem->id, "", key};
-    json_t *ids = json_deep_copy(json_object_get(copy_holder(copy, &thing), thing.key));
+    json_auto_t *ids = json_deep_copy(json_object_get(copy_holder(copy, &thing), thing.key));
     int at = json_place(ids, problem->target);
     if (at >= 0) {
         json_array_remove(ids, (size_t)at);
         (void)copy_set(copy, &thing, json_array_size(ids) > 0 ? ids : NULL);
     }
-    json_decref(ids);
 }
 
 /* A tile goes with the last thing that it opens. */
 static void release_tile(json_t *copy, const struct content_problem *problem)
 {
     const struct thing thing = {problem->kind, problem->id, problem->item, ""};
-    json_t *tile = json_deep_copy(copy_holder(copy, &thing));
+    json_auto_t *tile = json_deep_copy(copy_holder(copy, &thing));
     json_t *holds = json_object_get(tile, KEY_HOLDS);
     const char *kind = strrchr(problem->path, '.');
     for (size_t i = json_array_size(holds); kind != NULL && i-- > 0;) {
@@ -45,13 +45,12 @@ static void release_tile(json_t *copy, const struct content_problem *problem)
         }
     }
     (void)copy_set(copy, &thing, json_array_size(holds) > 0 ? tile : NULL);
-    json_decref(tile);
 }
 
 static void unlink_sections(json_t *copy, const struct content_problem *problem)
 {
     struct thing thing = {problem->kind, problem->id, "", "sections"};
-    json_t *sections = json_deep_copy(json_object_get(copy_holder(copy, &thing), thing.key));
+    json_auto_t *sections = json_deep_copy(json_object_get(copy_holder(copy, &thing), thing.key));
     for (size_t i = 0; i < json_array_size(sections); i++) {
         json_t *section = json_array_get(sections, i);
         if (str_equal(json_word(section, problem->key), problem->target)) {
@@ -59,7 +58,6 @@ static void unlink_sections(json_t *copy, const struct content_problem *problem)
         }
     }
     (void)copy_set(copy, &thing, sections);
-    json_decref(sections);
 }
 
 static void release(json_t *copy, const struct content_problem *problem)
@@ -105,8 +103,8 @@ void release_references(const struct mechanism *const *features, const json_t *b
     /* Search words that go may be named by other objects, which the second round finds. */
     bool has_released = true;
     for (int round = 0; round < 2 && has_released; round++) {
-        struct arena arena = {0};
-        json_t *edits = edits_between(features, before, after);
+        SCOPED_ARENA arena = {0};
+        json_auto_t *edits = edits_between(features, before, after);
         struct content_problems problems =
             edits_check(features, after, edits, today, LANG_EN, &arena);
         has_released = false;
@@ -116,8 +114,6 @@ void release_references(const struct mechanism *const *features, const json_t *b
                 has_released = has_released || str_equal(problems.all[i].kind, "subject");
             }
         }
-        json_decref(edits);
-        arena_fini(&arena);
     }
 }
 
@@ -128,7 +124,7 @@ void release_extend(const struct mechanism *const *features, const json_t *befor
     if (!is_retired(edits, NULL)) {
         return;
     }
-    json_t *bare = json_copy((json_t *)before);
+    json_auto_t *bare = json_copy((json_t *)before);
     json_decref(edits_apply(bare, edits));
     for (size_t i = 0; i < json_array_size(edits); i++) {
         struct edit edit = edit_at(edits, i);
@@ -139,8 +135,8 @@ void release_extend(const struct mechanism *const *features, const json_t *befor
         }
     }
     if (removes) {
-        struct arena arena = {0};
-        json_t *after = json_copy(bare);
+        SCOPED_ARENA arena = {0};
+        json_auto_t *after = json_copy(bare);
         release_references(features, before, after, today);
         json_t *more = edits_between(features, bare, after), *all = json_copy(edits);
         json_array_extend(all, more);
@@ -150,10 +146,7 @@ void release_extend(const struct mechanism *const *features, const json_t *befor
         }
         json_decref(all);
         json_decref(more);
-        json_decref(after);
-        arena_fini(&arena);
     }
-    json_decref(bare);
 }
 
 json_t *release_complete(const struct mechanism *const *features, const json_t *before,

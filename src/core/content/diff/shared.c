@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/edit.h"
@@ -25,7 +26,7 @@ void shared_set_declined(json_t *copy, const char *station, const char *id, bool
     if (shared_is_declined(copy, station, id) == is_declined) {
         return;
     }
-    json_t *list = json_array();
+    json_auto_t *list = json_array();
     json_array_extend(list, json_object_get(copy_holder(copy, &key), key.key));
     for (int at = json_place(list, id); at >= 0; at = json_place(list, id)) {
         json_array_remove(list, (size_t)at);
@@ -34,7 +35,6 @@ void shared_set_declined(json_t *copy, const char *station, const char *id, bool
         json_array_append_new(list, json_string(id));
     }
     (void)copy_set(copy, &key, json_array_size(list) > 0 ? list : NULL);
-    json_decref(list);
 }
 
 const char *shared_find_own(const json_t *copy, const char *station, const char *id)
@@ -72,25 +72,21 @@ static void point_to(json_t *value, const char *path, const char *id)
 static void move_references(const struct mechanism *const *features, json_t *copy,
                             const char *station, const struct thing *shared, const char *own)
 {
-    struct arena arena = {0};
-    json_t *without = json_copy(copy);
+    SCOPED_ARENA arena = {0};
+    json_auto_t *without = json_copy(copy);
     (void)copy_set(without, shared, NULL);
-    json_t *edits = edits_between(features, copy, without);
+    json_auto_t *edits = edits_between(features, copy, without);
     struct content_problems problems = edits_check(features, without, edits, 0, LANG_EN, &arena);
     for (const struct content_problem *one = problems.all; one < problems.all + problems.errors;
          one++) {
         const struct thing holder = {one->kind, one->id, "", ""};
         if (str_equal(one->target, shared->id) &&
             str_equal(json_word(copy_holder(copy, &holder), "station"), station)) {
-            json_t *object = json_deep_copy(copy_holder(copy, &holder));
+            json_auto_t *object = json_deep_copy(copy_holder(copy, &holder));
             point_to(object, one->path, own);
             (void)copy_set(copy, &holder, object);
-            json_decref(object);
         }
     }
-    json_decref(edits);
-    json_decref(without);
-    arena_fini(&arena);
 }
 
 static json_t *copy_form(const json_t *shared, const char *own, const char *station)
@@ -117,13 +113,11 @@ json_t *shared_rebase_edits(const struct mechanism *const *features, const json_
             continue;
         }
         json_t *before = json_object(), *after = json_object();
-        json_t *form = copy_form(shared, edit.thing.id, json_word(edit.now, "station"));
+        json_auto_t *form = copy_form(shared, edit.thing.id, json_word(edit.now, "station"));
         (void)copy_set(before, &edit.thing, form);
         (void)copy_set(after, &edit.thing, edit.now);
-        json_t *changes = edits_between(features, before, after);
+        json_auto_t *changes = edits_between(features, before, after);
         json_array_extend(rebased, changes);
-        json_decref(changes);
-        json_decref(form);
         json_decref(after);
         json_decref(before);
     }
@@ -138,9 +132,8 @@ const char *shared_make_own(const struct mechanism *const *features, json_t *cop
         const char *kind =
             copy_object(copy, "request", id) != NULL ? "request" : content_kind_word(CONTENT_JOT);
         edit_make_id(id, id, station, own);
-        json_t *form = copy_form(shared_find(copy, id), own, station);
+        json_auto_t *form = copy_form(shared_find(copy, id), own, station);
         (void)copy_set(copy, &(struct thing){kind, own, "", ""}, form);
-        json_decref(form);
         move_references(features, copy, station, &(struct thing){kind, id, "", ""}, own);
     }
     return shared_find_own(copy, station, id);

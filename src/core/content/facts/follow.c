@@ -166,8 +166,8 @@ static void follow_limits(const struct change *change, struct follower follower)
 
 void follow_new_limits(const json_t *model, json_t *form, struct arena *arena)
 {
-    json_t *suggested = json_pack("{s{ss si} ss}", "within", "unit", "working-days", "n", 3,
-                                  "promise", text_get(LANG_ZH, MSG_EDITOR_DEFAULT_PROMISE));
+    json_auto_t *suggested = json_pack("{s{ss si} ss}", "within", "unit", "working-days", "n", 3,
+                                       "promise", text_get(LANG_ZH, MSG_EDITOR_DEFAULT_PROMISE));
     const json_t *all = json_object_get(form, "urgencies");
     for (size_t i = 0; i < json_array_size(all); i++) {
         json_t *now = json_array_get(all, i);
@@ -179,7 +179,6 @@ void follow_new_limits(const json_t *model, json_t *form, struct arena *arena)
             replace_limit((struct follower){now, now}, "promise", was, now, arena);
         }
     }
-    json_decref(suggested);
 }
 
 /* ---- who follows ---- */
@@ -268,11 +267,10 @@ static void follow_change(const struct change *change, json_t *after, enum follo
     {
         bool may = stated_is_same(object, change->now, "station") &&
                    (scope == FOLLOW_EVERYWHERE || !copy_is_of_kind(name, "request"));
-        json_t *followed = may ? follow_one(change, name, object) : NULL;
+        json_auto_t *followed = may ? follow_one(change, name, object) : NULL;
         if (followed != NULL && !json_equal(followed, object)) {
             json_object_iter_set(after, json_object_key_to_iter(name), followed);
         }
-        json_decref(followed);
     }
 }
 
@@ -315,7 +313,7 @@ void follow_changes(const json_t *before, json_t *after, enum follow_scope scope
         json_object_iter_set_new(after, json_object_key_to_iter(name),
                                  translate_price(json_object_get(before, name), now, arena));
     }
-    json_t *edited = json_copy(after);
+    json_auto_t *edited = json_copy(after);
     json_object_foreach(edited, name, now)
     {
         const json_t *was = json_object_get(before, name);
@@ -330,7 +328,6 @@ void follow_changes(const json_t *before, json_t *after, enum follow_scope scope
             }
         }
     }
-    json_decref(edited);
     if (scope == FOLLOW_EVERYWHERE) {
         team_choices_follow(before, after, arena);
     }

@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/i18n/msg/common.h"
@@ -105,7 +106,7 @@ static bool marks_clock(const char *at, const char *end, uint32_t sign)
 static size_t read_clock(const char *text, const char *at, int32_t *out)
 {
     enum { SIGNS_MAX = 10 };
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const char *end = at;
     size_t len = 0;
     bool is_marked = false;
@@ -129,7 +130,6 @@ static size_t read_clock(const char *text, const char *at, int32_t *out)
             len = (size_t)(end - at);
         }
     }
-    arena_fini(&arena);
     return len;
 }
 

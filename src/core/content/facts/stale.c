@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/facts/stated.h"
 #include "core/content/load/key_forms.h"
@@ -208,10 +209,9 @@ static void join_strings(const json_t *value, struct buf *out)
 static bool may_mention(const struct search *search, const json_t *object, const char **strings)
 {
     if (*strings == NULL) {
-        struct buf all = {0};
+        SCOPED_BUF all = {0};
         join_strings(object, &all);
         *strings = all.len > 0 ? arena_strndup(search->arena, all.data, all.len) : "";
-        buf_fini(&all);
     }
     const json_t *name = json_object_get(search->was, "name");
     return strstr(*strings, json_word(search->now, "id")) != NULL ||

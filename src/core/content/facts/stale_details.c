@@ -334,8 +334,7 @@ void stale_replace_details(const json_t *before, json_t *after, const char *stat
 {
     struct finder finder = {.arena = arena, .station = station};
     if (list_details(&finder, before, after) && copy_holder(after, object) != NULL) {
-        json_t *mended = mend_object(&finder, *object, copy_holder(after, object));
+        json_auto_t *mended = mend_object(&finder, *object, copy_holder(after, object));
         (void)copy_set(after, object, mended);
-        json_decref(mended);
     }
 }

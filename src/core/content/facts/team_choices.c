@@ -37,7 +37,7 @@ static void change_forms(json_t *content, const json_t *was, const json_t *now, 
     size_t len = strcspn(answer, ".");
     for (size_t i = 0; answer[len] == '.' && i < sizeof keys / sizeof keys[0]; i++) {
         const struct thing thing = {"request", json_word(team, keys[i]), "", ""};
-        json_t *form = json_deep_copy(copy_holder(content, &thing));
+        json_auto_t *form = json_deep_copy(copy_holder(content, &thing));
         const json_t *field =
             stated_find_entry(json_object_get(form, "fields"), arena_strndup(arena, answer, len));
         change_choice(json_object_get(field, "options"), answer + len + 1, was, now);
@@ -45,7 +45,6 @@ static void change_forms(json_t *content, const json_t *was, const json_t *now, 
             !json_equal(form, copy_holder(content, &thing))) {
             (void)copy_set(content, &thing, form);
         }
-        json_decref(form);
     }
 }
 
@@ -71,10 +70,9 @@ static void add_team(json_t *content, const json_t *earlier, const json_t *team,
     if (fellow != NULL && json_object_get(team, "name") != NULL &&
         stated_is_same(copy_object(content, "request", json_word(team, "request")), team,
                        "station")) {
-        json_t *answer = json_sprintf("%.*s.%s", (int)strcspn(fellow, "."), fellow, thing.id);
+        json_auto_t *answer = json_sprintf("%.*s.%s", (int)strcspn(fellow, "."), fellow, thing.id);
         (void)copy_set(content, &thing, answer);
         change_forms(content, NULL, copy_holder(content, &thing), arena);
-        json_decref(answer);
     }
 }
 

@@ -74,8 +74,6 @@ static struct node *make_node(struct arena *arena, json_t *value)
 
 struct node *week_make_node(const struct opening_week *week, struct arena *arena)
 {
-    json_t *json = week_make_json(week);
-    struct node *node = make_node(arena, json);
-    json_decref(json);
-    return node;
+    json_auto_t *json = week_make_json(week);
+    return make_node(arena, json);
 }

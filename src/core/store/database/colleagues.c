@@ -1,5 +1,6 @@
 #include "core/store/database/colleagues.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/member_sql.h"
 #include "core/store/internal.h"
@@ -45,10 +46,9 @@ struct colleagues colleagues_read(struct store *store, struct arena *arena)
 
 void colleagues_apply(struct store *store, struct catalogue *catalogue)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct colleagues staff = colleagues_read(store, &arena);
     departed_replace(catalogue, &staff);
-    arena_fini(&arena);
 }
 
 bool colleagues_is_outsider(struct store *store, const char *id)

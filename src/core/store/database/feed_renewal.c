@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/version.h"
 #include "core/store/database/feed.h"
@@ -89,7 +90,7 @@ static bool renew_row(struct store *store, struct position *at)
     if (!query_next(query)) {
         return false;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     int64_t seq = query_int(query, FEED_COLUMN_SEQ);
     const char *table = arena_strdup(&arena, query_text(query, FEED_COLUMN_TABLE));
     const struct replica_row *writer = find_writer(store, table);
@@ -105,10 +106,7 @@ static bool renew_row(struct store *store, struct position *at)
                " WHERE tbl = ?1 AND key = ?2",
                "ssssi", writer->table, key, scope, body, seq);
     }
-    bool has_moved =
-        str_copy(at->table, sizeof at->table, table) && str_copy(at->key, sizeof at->key, key);
-    arena_fini(&arena);
-    return has_moved;
+    return str_copy(at->table, sizeof at->table, table) && str_copy(at->key, sizeof at->key, key);
 }
 
 static void run_round(struct store *store, const struct due_row *due, instant now)

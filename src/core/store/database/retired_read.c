@@ -1,5 +1,6 @@
 #include "core/store/database/retired_read.h"
 
+#include "base/scope.h"
 #include "core/store/internal.h"
 
 const struct catalogue *retired_read(struct store *store, const char *id, struct arena *arena)
@@ -56,7 +57,7 @@ bool retired_kind_is_recalled(int kind)
 void retired_add_recalled(struct store *store, struct catalogue *catalogue, struct arena *arena)
 {
     char why[128];
-    struct arena scratch = {0};
+    SCOPED_ARENA scratch = {0};
     size_t room = (size_t)db_int(store->db, 0, "SELECT count(*) FROM retired_content", ""), n = 0;
     if (room == 0) {
         return;
@@ -77,5 +78,4 @@ void retired_add_recalled(struct store *store, struct catalogue *catalogue, stru
         catalogue_load(store->mechanisms, rows, n, 0, arena, retired, why, sizeof why) == OK) {
         catalogue->retired = retired;
     }
-    arena_fini(&scratch);
 }

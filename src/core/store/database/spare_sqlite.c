@@ -1,3 +1,4 @@
+#include "base/scope.h"
 #include "core/store/database/spare.h"
 
 #include <fcntl.h>
@@ -116,18 +117,16 @@ static void put_all(struct store *store, struct progress *progress, struct buf *
 
 static bool file_equals(const char *path, const struct buf *lines)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char *text = NULL;
     size_t len = 0;
-    bool is_equal = file_read(&arena, path, lines->len, &text, &len) == OK && len == lines->len &&
-                    memcmp(text, lines->data, len) == 0;
-    arena_fini(&arena);
-    return is_equal;
+    return file_read(&arena, path, lines->len, &text, &len) == OK && len == lines->len &&
+           memcmp(text, lines->data, len) == 0;
 }
 
 static void rewrite(struct store *store, struct spare *spare)
 {
-    struct buf lines = {0};
+    SCOPED_BUF lines = {0};
     struct progress progress = {0};
     int64_t failures = store_failures(store);
     put_all(store, &progress, &lines);
@@ -143,7 +142,6 @@ static void rewrite(struct store *store, struct spare *spare)
         spare->progress = progress;
         spare->has_failed = spare->is_behind = status != OK;
     }
-    buf_fini(&lines);
 }
 
 /* The file is opened each time, so that its deletion is noticed. */
@@ -162,7 +160,7 @@ static bool append_lines(const char *path, const struct buf *lines)
 void spare_follow(struct store *store)
 {
     struct spare *spare = store->spare;
-    struct buf lines = {0};
+    SCOPED_BUF lines = {0};
     if (spare == NULL) {
         return;
     }
@@ -181,7 +179,6 @@ void spare_follow(struct store *store)
         rewrite(store, spare);
     }
     pthread_mutex_unlock(&spare->mutex);
-    buf_fini(&lines);
     db_clear(store->db);
 }
 
@@ -268,7 +265,7 @@ static void take_line(json_t *line, struct spare_contents *out)
 void spare_read(const char *db_path, const unsigned char key[HASH_SIZE], struct spare_contents *out)
 {
     char path[PATH_MAX], own_key[2 * HASH_SIZE + 1];
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char *text = NULL;
     size_t len = 0;
     bool is_foreign = false;
@@ -279,7 +276,7 @@ void spare_read(const char *db_path, const unsigned char key[HASH_SIZE], struct 
     for (size_t at = 0; text != NULL && at < len;) {
         const char *end = memchr(text + at, '\n', len - at);
         size_t line_len = end != NULL ? (size_t)(end - text) - at : len - at;
-        json_t *line = parse_line(text + at, line_len);
+        json_auto_t *line = parse_line(text + at, line_len);
         if (line == NULL) {
             out->is_whole = false;
         } else if (json_is_string(json_object_get(line, "key")) &&
@@ -288,10 +285,8 @@ void spare_read(const char *db_path, const unsigned char key[HASH_SIZE], struct 
         } else {
             take_line(line, out);
         }
-        json_decref(line);
         at += line_len + 1;
     }
-    arena_fini(&arena);
     if (is_foreign) {
         spare_contents_fini(out);
         out->ops = json_array();
@@ -309,13 +304,12 @@ void spare_add_database(const char *path, struct spare_contents *contents)
     }
     struct query *query = db_query(db, SPARE_OPS_SQL " ORDER BY o.n", "");
     while (query_next(query)) {
-        json_t *line = json_loads(query_text(query, 1), 0, NULL);
+        json_auto_t *line = json_loads(query_text(query, 1), 0, NULL);
         if (query_int(query, 0) > contents->newest_n) {
             take_line(line, contents);
         } else {
             json_array_append(contents->ops, line);
         }
-        json_decref(line);
     }
     db_close(db);
 }

@@ -5,6 +5,7 @@
 #include "base/arena.h"
 #include "base/buf.h"
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/database/schema.h"
 
@@ -88,7 +89,7 @@ static enum status check_both(struct db *one, struct db *other, const struct tab
 
 enum status transfer_copy(struct db *from, struct db *to, char *why, size_t why_size)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     enum status status = OK;
     for (const struct table *table = list_tables(&arena); table != NULL && status == OK;
          table = table->next) {
@@ -104,7 +105,6 @@ enum status transfer_copy(struct db *from, struct db *to, char *why, size_t why_
         db_forget(to, table->insert);
         status = check_both(from, to, table, why, why_size);
     }
-    arena_fini(&arena);
     return status;
 }
 
@@ -134,8 +134,8 @@ static struct digest digest_table(struct db *db, const struct table *table)
 enum status transfer_compare(struct db *one, struct db *other, struct transfer_count *count,
                              char *why, size_t why_size)
 {
-    struct arena arena = {0};
-    struct buf unequal = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF unequal = {0};
     enum status status = OK;
     *count = (struct transfer_count){0};
     for (const struct table *table = list_tables(&arena); table != NULL && status == OK;
@@ -152,7 +152,5 @@ enum status transfer_compare(struct db *one, struct db *other, struct transfer_c
         snprintf(why, why_size, "the two databases differ in these tables: %s", unequal.data);
         status = ERR_CONFLICT;
     }
-    buf_fini(&unequal);
-    arena_fini(&arena);
     return status;
 }

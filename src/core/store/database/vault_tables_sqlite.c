@@ -1,6 +1,7 @@
 /* The tables in memory that hide a kiosk's sealed tables. */
 #include <stdio.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "core/store/vault_private.h"
@@ -33,7 +34,7 @@ static void visit_sql_tables(struct store *store, void (*visit)(struct db *db, c
 /* SQLite looks for a name among the temporary tables first, also that of an index's table. */
 static void hide_table(struct db *db, const char *name)
 {
-    struct buf script = {0};
+    SCOPED_BUF script = {0};
     struct query *query =
         db_query(db,
                  "SELECT replace(sql, 'CREATE TABLE', 'CREATE TEMP TABLE') FROM main.sqlite_schema"
@@ -46,7 +47,6 @@ static void hide_table(struct db *db, const char *name)
     if (script.len > 0) {
         db_script(db, script.data);
     }
-    buf_fini(&script);
 }
 
 void vault_hide_tables(struct store *store)

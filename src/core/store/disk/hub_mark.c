@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/disk/location.h"
 
@@ -50,7 +51,7 @@ static bool is_set(struct hub_mark mark, struct arena *arena)
 
 enum status hub_mark_write(const char *db, const char *content)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct hub_mark mark = find_mark(db, content, &arena);
     const char *text = mark.db != NULL ? mark.db : "";
     enum status status = OK;
@@ -59,7 +60,6 @@ enum status hub_mark_write(const char *db, const char *content)
         /* The hub's user must be able to read the file even if root wrote it. */
         (void)chmod(mark.path, 0644);
     }
-    arena_fini(&arena);
     return status;
 }
 
@@ -70,7 +70,7 @@ enum status hub_mark_check(const char *db, const char *content, char *why, size_
     if (location_is_url(db) || (stat(db, &info) == 0 ? info.st_size > 0 : errno == EACCES)) {
         return OK;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct hub_mark mark = find_mark(db, content, &arena);
     const char *journal = arena_printf(&arena, "%s.journal", db);
     enum status status = ERR_NOT_FOUND;
@@ -89,6 +89,5 @@ enum status hub_mark_check(const char *db, const char *content, char *why, size_
     } else {
         status = OK;
     }
-    arena_fini(&arena);
     return status;
 }

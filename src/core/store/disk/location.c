@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "base/buf.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 
@@ -101,7 +102,7 @@ void location_follow_link(char out[PATH_MAX], const char *db)
  */
 static void move_password(char *from, const char *password, const char *end)
 {
-    struct buf plain = {0};
+    SCOPED_SECRET_BUF plain = {0};
     for (const char *at = password; at < end; at++) {
         if (at[0] == '%' && strspn(at + 1, "0123456789abcdefABCDEF") >= 2) {
             buf_putc(&plain, (char)strtol((char[]){at[1], at[2], '\0'}, NULL, 16));
@@ -113,7 +114,6 @@ static void move_password(char *from, const char *password, const char *end)
     if (plain.len > 0) {
         setenv("PGPASSWORD", plain.data, 1);
     }
-    buf_wipe(&plain);
     size_t kept = strlen(end);
     memmove(from, end, kept + 1);
     memset(from + kept, 0, (size_t)(end - from));

@@ -1,20 +1,18 @@
 #include "core/store/envelopes/open_envelope.h"
 
+#include "base/scope.h"
 #include "core/crypto/personal.h"
 #include "core/store/internal.h"
 #include "lib/db/rehearsal.h"
 
 json_t *envelope_open_box(const struct hub_keys *keys, const unsigned char *box, size_t box_len)
 {
-    struct arena scratch = {0};
+    SCOPED_SECRET_ARENA scratch = {0};
     char *plain = NULL;
     size_t len = 0;
     bool is_open = keys != NULL && box != NULL &&
                    personal_open(keys, &scratch, box, box_len, &plain, &len) == OK;
-    json_t *opened = is_open ? json_loadb(plain, len, 0, NULL) : NULL;
-    arena_wipe(&scratch);
-    arena_fini(&scratch);
-    return opened;
+    return is_open ? json_loadb(plain, len, 0, NULL) : NULL;
 }
 
 json_t *envelope_open(struct store *store, const struct hub_keys *keys, int64_t op,

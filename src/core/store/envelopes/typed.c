@@ -95,7 +95,7 @@ bool typed_move(struct store *store, enum op_kind kind, struct buf *body, struct
         json_object_set_new(object, TYPED_ONLY, json_integer(1));
     }
     if (has_texts) {
-        json_t *sealed =
+        json_auto_t *sealed =
             is_new ? json_object() : json_loadb(personal->data, personal->len, 0, NULL);
         if (is_new && row->is_public) {
             json_object_set_new(sealed, PUBLIC_MARK, json_true());
@@ -103,7 +103,6 @@ bool typed_move(struct store *store, enum op_kind kind, struct buf *body, struct
         json_object_set(sealed, TYPED_IN_ENVELOPE, texts);
         replace(personal, sealed);
         replace(body, object);
-        json_decref(sealed);
     }
     json_decref(texts);
     json_decref(object);
@@ -199,14 +198,13 @@ static struct typed_text open_text(struct store *store, const struct hub_keys *k
                                    const char *member, struct arena *arena)
 {
     enum sealed_state state;
-    json_t *opened = envelope_open(store, keys, op, &state);
+    json_auto_t *opened = envelope_open(store, keys, op, &state);
     if (opened == NULL) {
         bool is_erased = state == SEALED_ERASED && is_hub(store);
         return (struct typed_text){is_erased ? TYPED_ERASED : TYPED_SEALED, ""};
     }
     const char *text =
         make_showable(arena, row_text(json_object_get(opened, TYPED_IN_ENVELOPE), member));
-    json_decref(opened);
     return (struct typed_text){text[0] != '\0' ? TYPED_READ : TYPED_NONE, text};
 }
 
@@ -246,11 +244,10 @@ struct typed_text typed_read_op(struct store *store, const struct hub_keys *keys
     if (!query_next(query)) {
         return (struct typed_text){TYPED_NONE, ""};
     }
-    json_t *body = json_loads(query_text(query, 0), 0, NULL);
+    json_auto_t *body = json_loads(query_text(query, 0), 0, NULL);
     const char *value = arena_strdup(arena, row_text(body, member));
     bool is_erased = query_int(query, 1) != 0;
     query_end(query);
-    json_decref(body);
     if (str_equal(value, TYPED_MARK)) {
         return open_text(store, keys, op, member, arena);
     }

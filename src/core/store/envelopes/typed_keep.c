@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/envelopes/erasure.h"
 #include "core/store/envelopes/search_block.h"
@@ -43,13 +44,12 @@ static void forget(struct store *store, int64_t op)
         return;
     }
     const struct typed_row *row = typed_find_row(store, op_kind_parse(query_text(query, 0)));
-    json_t *body = json_loads(query_text(query, 1), 0, NULL);
+    json_auto_t *body = json_loads(query_text(query, 1), 0, NULL);
     query_end(query);
     forget_events(store, op);
     if (row != NULL && row->forget != NULL) {
         row->forget(store, op, body);
     }
-    json_decref(body);
 }
 
 static void erase_envelope(struct store *store, int64_t op)
@@ -300,7 +300,7 @@ enum status typed_begin(struct store *store)
     if (status != OK) {
         return status;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct query *query =
         db_scan(store->db, "SELECT " COLUMNS_SQL(OLD_OP_COLUMNS) " FROM op ORDER BY n", "");
     while (query_next(query)) {
@@ -308,6 +308,5 @@ enum status typed_begin(struct store *store)
         arena_reset(&arena);
     }
     query_end(query);
-    arena_fini(&arena);
     return batch_end(store, true, store_meta_set(store, META_KINDS, kinds));
 }

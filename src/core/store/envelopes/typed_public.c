@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/personal.h"
 #include "core/i18n/msg/neighbours.h"
@@ -37,11 +38,10 @@ void typed_public_restore(struct application *a)
         !str_equal(row_text(a->body.json, row->members), TYPED_MARK)) {
         return;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const char *words = read_member(a->store, a->n, a->envelope, row->members, &arena);
     json_object_set_new(
         a->body.json, row->members,
         json_string(words != NULL ? words : phrase_get(LANG_ZH, MSG_STRIKE_STRUCK)));
     a->body.note = row_text(a->body.json, "note");
-    arena_fini(&arena);
 }

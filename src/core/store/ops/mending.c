@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "lib/db/columns.h"
@@ -174,17 +175,14 @@ static bool revive_if_known(struct store *store, struct mending *mending, int64_
 
 bool mending_revive(struct store *store, struct mending *mending, int64_t n)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct parked parked = {0};
-    bool is_revived =
-        read_parked(store, n, &arena, &parked) && revive_if_known(store, mending, n, &parked);
-    arena_fini(&arena);
-    return is_revived;
+    return read_parked(store, n, &arena, &parked) && revive_if_known(store, mending, n, &parked);
 }
 
 void mending_release_waiting(struct store *store)
 {
-    json_t *tickets = json_array();
+    json_auto_t *tickets = json_array();
     struct query *row = db_query(store->db,
                                  "SELECT DISTINCT ticket FROM op WHERE waits = 1"
                                  " AND ticket IN (SELECT number FROM ticket) ORDER BY ticket",
@@ -198,5 +196,4 @@ void mending_release_waiting(struct store *store)
                       db_int(store->db, 0, "SELECT max(turn) FROM op", ""),
                       store->env->wall(store->env->ctx));
     }
-    json_decref(tickets);
 }

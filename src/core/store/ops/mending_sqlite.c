@@ -5,6 +5,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/disk/location.h"
 #include "core/store/internal.h"
@@ -90,7 +91,7 @@ void mending_find_verdicts(struct store *store, struct mending *mending)
     if (store->vfs != NULL || location_is_postgres(store->path)) {
         return;
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const char *slash = strrchr(store->path, '/'), *name = slash != NULL ? slash + 1 : store->path;
     const char *folder = arena_printf(&arena, "%.*s.", (int)(name - store->path), store->path);
     DIR *dir = opendir(folder);
@@ -103,5 +104,4 @@ void mending_find_verdicts(struct store *store, struct mending *mending)
     if (dir != NULL) {
         closedir(dir);
     }
-    arena_fini(&arena);
 }

@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/discreet.h"
@@ -19,12 +20,11 @@ void filing_add_posting(struct store *store, json_t *part)
     }
     struct query *row = db_query(store->db, "SELECT said FROM posting WHERE id = ?1", "s",
                                  row_text(part, "posting"));
-    json_t *said = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
+    json_auto_t *said = query_next(row) ? json_loads(query_text(row, 0), 0, NULL) : NULL;
     query_end(row);
     if (said != NULL) {
         json_array_set_new(pair, 1, json_string(row_text(json_object_get(said, "words"), "zh")));
     }
-    json_decref(said);
 }
 
 /* ---- the heading and fee shown for a request ---- */
@@ -100,17 +100,15 @@ struct filing_subject filing_read_subject(const struct catalogue *catalogue,
     if (form == NULL || request_is_discreet(catalogue, form)) {
         return (struct filing_subject){.has_own_cost = false};
     }
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const json_t *name = json_object_get(json_object_get(filing, "shown"), FILING_SERVICE);
     const json_t *cost = json_object_get(json_object_get(filing, "shown"), FILING_COST);
     const struct service *found =
         catalogue_find_service(catalogue, read_pair(name != NULL ? name : cost, 2));
     const struct service service = found != NULL ? *found : (struct service){.id = ""};
-    struct filing_subject subject = make_subject(name != NULL ? translate(name, service.name)
-                                                              : name_choice(form, filing, &arena),
-                                                 translate(cost, service.facts.cost), cost != NULL);
-    arena_fini(&arena);
-    return subject;
+    return make_subject(name != NULL ? translate(name, service.name)
+                                     : name_choice(form, filing, &arena),
+                        translate(cost, service.facts.cost), cost != NULL);
 }
 
 void filing_put_subject(const struct filing_subject *subject, struct buf *out)

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue_read.h"
 #include "core/store/internal.h"
@@ -18,9 +19,8 @@ const struct urgency *promised_read(const struct request_kind *kind, const char 
     struct reader reader = {arena, "", "", why, sizeof why, false};
     struct request_kind form = {0};
     bool is_as_chosen = json_is_true(json_object_get(body, "as_chosen"));
-    json_t *row = json_pack("{s[o]}", "urgencies", body);
+    json_auto_t *row = json_pack("{s[o]}", "urgencies", body);
     read_request(&reader, row, &form);
-    json_decref(row);
     if (reader.has_failed) {
         return today;
     }
@@ -50,19 +50,17 @@ void promised_merge(struct store *store, const char *key, const char *text, cons
 /* The row goes to the kiosks that have its form. They may have run an older release at the time. */
 static void send_row(struct store *store, const json_t *row)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const char *form = row_text(row, "form");
     struct query *query =
         db_query(store->db, "SELECT scope FROM feed WHERE tbl = 'content' AND key IN(?1, ?2)", "ss",
                  arena_printf(&arena, "request/%s", form), arena_printf(&arena, "jot/%s", form));
     const char *scope = query_next(query) ? arena_strdup(&arena, query_text(query, 0)) : "*";
     query_end(query);
-    char *text = json_dumps(row, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(row, JSON_COMPACT);
     const char *key = arena_printf(&arena, "%s/%s/%lld", form, row_text(row, "id"),
                                    (long long)row_int(row, "revision"));
     feed_put(store, "former_urgency", key, scope, text);
-    free(text);
-    arena_fini(&arena);
 }
 
 void promised_keep(struct store *store, const char *form, const json_t *was, const json_t *now,
@@ -74,17 +72,15 @@ void promised_keep(struct store *store, const char *form, const json_t *was, con
         for (size_t k = 0; k < json_array_size(now); k++) {
             stays = stays || json_equal(urgency, json_array_get(now, k));
         }
-        char *body = stays ? NULL : json_dumps(urgency, JSON_COMPACT | JSON_SORT_KEYS);
+        SCOPED_FREE char *body = stays ? NULL : json_dumps(urgency, JSON_COMPACT | JSON_SORT_KEYS);
         if (body != NULL) {
-            json_t *row = json_pack("{ss ss sI sI ss}", "form", form, "id", row_text(urgency, "id"),
-                                    "revision", (json_int_t)last_revision, "ended_at",
-                                    (json_int_t)ended_at, "body", body);
+            json_auto_t *row = json_pack(
+                "{ss ss sI sI ss}", "form", form, "id", row_text(urgency, "id"), "revision",
+                (json_int_t)last_revision, "ended_at", (json_int_t)ended_at, "body", body);
             promised_merge(store, "", "", row);
             if (store->role == STORE_HUB && db_changes(store->db) > 0) {
                 send_row(store, row);
             }
-            json_decref(row);
         }
-        free(body);
     }
 }

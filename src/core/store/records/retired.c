@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "core/content/catalogue/discreet.h"
 #include "core/store/database/retired_read.h"
 #include "core/store/internal.h"
@@ -54,13 +55,11 @@ const struct series *retired_find_bookable(struct store *store, const char *id, 
 
 bool retired_is_discreet(struct store *store, bool is_request, const char *id)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const struct request_kind *kind = is_request ? retired_find_request(store, id, &arena) : NULL;
     const struct series *series = is_request ? NULL : retired_find_bookable(store, id, &arena);
-    bool is_discreet = kind != NULL ? request_is_discreet(store_catalogue_locked(store), kind)
-                                    : series == NULL || series->is_confidential;
-    arena_fini(&arena);
-    return is_discreet;
+    return kind != NULL ? request_is_discreet(store_catalogue_locked(store), kind)
+                        : series == NULL || series->is_confidential;
 }
 
 struct text retired_find_title(struct store *store, bool is_request, const char *id,
@@ -78,12 +77,11 @@ struct text retired_find_name(struct store *store, enum content_kind kind, const
     struct query *query =
         db_query(store->db, "SELECT body FROM retired_content WHERE id = ?1 AND kind = ?2", "ss",
                  id, content_kind_word(kind));
-    json_t *object = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
+    json_auto_t *object = query_next(query) ? json_loads(query_text(query, 0), 0, NULL) : NULL;
     query_end(query);
     const json_t *name = json_object_get(object, "name");
     const char *zh = json_is_string(name) ? json_string_value(name) : row_text(name, "zh");
     struct text text = {arena_strdup(arena, zh[0] != '\0' ? zh : otherwise),
                         arena_strdup(arena, row_text(name, "en"))};
-    json_decref(object);
     return text;
 }

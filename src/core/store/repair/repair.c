@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "core/store/internal.h"
 #include "core/store/repair/examine.h"
 #include "core/store/repair/repair_report.h"
@@ -148,7 +149,7 @@ static bool overwrite_key(int fd, const char *bytes, size_t len, const char *key
  * that is set aside. A file from which the keys cannot be removed is deleted. */
 static void erase_contact_keys(struct db *repaired, const char *path)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char *bytes = NULL;
     size_t len = 0;
     int fd = open(path, O_WRONLY | O_CLOEXEC);
@@ -167,7 +168,6 @@ static void erase_contact_keys(struct db *repaired, const char *path)
     if (fd >= 0) {
         close(fd);
     }
-    arena_fini(&arena);
 }
 
 static void clean_set_aside(const struct store_options *options, const char *repaired_path)

@@ -5,6 +5,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/internal.h"
 
@@ -36,10 +37,9 @@ enum status repair_report_begin(struct store *store, json_t *tickets, bool has_g
     if (status != OK) {
         return status;
     }
-    json_t *earlier = load_tickets(store);
+    json_auto_t *earlier = load_tickets(store);
     json_object_update(tickets, earlier);
-    json_decref(earlier);
-    char *text = json_dumps(tickets, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(tickets, JSON_COMPACT);
     store->env->random(store->env->ctx, random, sizeof random);
     hex_encode(random, sizeof random, id);
     store_meta_int_set(store, META_HAS_GAPS, has_gaps || store_meta_int(store, META_HAS_GAPS, 0));
@@ -48,7 +48,6 @@ enum status repair_report_begin(struct store *store, json_t *tickets, bool has_g
     if (status == OK) {
         status = store_meta_set(store, META_TICKETS, text);
     }
-    free(text);
     return batch_end(store, true, status);
 }
 
@@ -59,12 +58,11 @@ bool repair_is_pending(struct store *store)
 
 void repair_report_drop_if_harmless(struct store *store)
 {
-    json_t *tickets = load_tickets(store);
+    json_auto_t *tickets = load_tickets(store);
     if (repair_is_pending(store) && json_object_size(tickets) == 0 &&
         store_meta_int(store, META_HAS_GAPS, 0) == 0) {
         db_run(store->db, "DELETE FROM meta WHERE key = ?1", "s", META_ID);
     }
-    json_decref(tickets);
 }
 
 enum status repair_note_synced(struct store *store, instant hub_now)
@@ -98,14 +96,13 @@ void repair_report_put(struct store *store, struct buf *out)
     buf_put_json(out, id);
     buf_printf(out, ",\"has_gaps\":%s,\"tickets\":[",
                store_meta_int(store, META_HAS_GAPS, 0) != 0 ? "true" : "false");
-    json_t *tickets = load_tickets(store);
+    json_auto_t *tickets = load_tickets(store);
     json_object_foreach(tickets, number, value)
     {
         buf_puts(out, separator);
         buf_put_json(out, number);
         separator = ",";
     }
-    json_decref(tickets);
     buf_puts(out, "]}");
 }
 
@@ -140,7 +137,7 @@ static bool was_reported(struct store *store, const char *kind, const char *kios
 void repair_each_trouble(struct store *store, const char *kiosk, instant now,
                          void (*each)(void *ctx, const char *name, const char *tickets), void *ctx)
 {
-    struct buf line = {0};
+    SCOPED_BUF line = {0};
     struct query *query =
         !was_reported(store, "lost_ticket", kiosk, now - REPORTED_S)
             ? NULL
@@ -161,7 +158,6 @@ void repair_each_trouble(struct store *store, const char *kiosk, instant now,
     if (line.len > 0) {
         each(ctx, "lost_tickets", line.data);
     }
-    buf_fini(&line);
     if (was_reported(store, "lost_changes", kiosk, now - REPORTED_S)) {
         each(ctx, "lost_changes", "");
     }

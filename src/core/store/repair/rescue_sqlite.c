@@ -1,3 +1,4 @@
+#include "base/scope.h"
 #include "core/store/repair/rescue.h"
 
 #include <limits.h>
@@ -106,12 +107,11 @@ static int64_t add_old_ops(struct rescue *rescue, struct query *query)
 {
     int64_t n = 0;
     while (query_next(query)) {
-        json_t *row = json_loads(query_text(query, 1), 0, NULL);
+        json_auto_t *row = json_loads(query_text(query, 1), 0, NULL);
         n = query_int(query, 0);
         if (!add_op(rescue, row, false)) {
             rescue->has_all_old_ops = false;
         }
-        json_decref(row);
     }
     return n;
 }
@@ -177,7 +177,7 @@ static void insert_op(struct application *a, const struct found_op *found)
 {
     const struct op *op = &found->op;
     const struct envelope *envelope = &found->envelope;
-    struct buf data = {0};
+    SCOPED_BUF data = {0};
     verdict_to_json(&found->verdict, &data);
     /* outbox_new_life gives it its place in a new chain afterwards. */
     db_run(a->store->db,
@@ -190,7 +190,6 @@ static void insert_op(struct application *a, const struct found_op *found)
            op->has_envelope ? op->envelope_hash : NULL, (size_t)HASH_SIZE, found->arrived_at,
            a->judged_at, verdict_code_word(found->verdict.code), reason_word(found->verdict.reason),
            data.data, a->turn, (int64_t)found->is_acked, a->body.helper);
-    buf_fini(&data);
     if (found->has_box) {
         db_run(a->store->db,
                "INSERT INTO envelope(op, key_id, box, contact, erase_days)"
@@ -395,7 +394,7 @@ static void search_file(struct rescue *rescue, const char *ending)
     static const char field[] = "\"ticket\":\"";
     const size_t field_len = sizeof field - 1;
     char path[PATH_MAX], number[TICKET_SIZE] = "";
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char *bytes = NULL;
     size_t len = 0;
     (void)snprintf(path, sizeof path, "%s%s", rescue->old_path, ending);
@@ -407,7 +406,6 @@ static void search_file(struct rescue *rescue, const char *ending)
             }
         }
     }
-    arena_fini(&arena);
 }
 
 /* The list may name tickets that were sent long ago. The hub ignores those that it has. */

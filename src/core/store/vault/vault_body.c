@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "core/store/vault_private.h"
@@ -42,7 +43,7 @@ bool vault_box(struct store *store, const struct op *op, struct buf *out)
     if (2 * (len + STEP) > OP_BODY_MAX) {
         return false; /* The hub would not take the box. No page makes such a body. */
     }
-    unsigned char *plain = xalloc(2 * len + SEAL_OVERHEAD);
+    SCOPED_FREE unsigned char *plain = xalloc(2 * len + SEAL_OVERHEAD);
     memcpy(plain, op->id.bytes, OP_ID_SIZE);
     memcpy(plain + OP_ID_SIZE, op->body, body_len);
     personal_seal(store->env, hub, plain, len, plain + len);
@@ -50,7 +51,6 @@ bool vault_box(struct store *store, const struct op *op, struct buf *out)
     buf_put_json_hex(out, plain + len, len + SEAL_OVERHEAD);
     buf_putc(out, '}');
     keys_wipe(plain, len);
-    free(plain);
     return true;
 }
 
@@ -79,7 +79,7 @@ int64_t vault_box_stored(struct store *store, struct db *db)
     int64_t n = 0;
     struct query *query = db_query(db, "SELECT n, id, kind, body FROM op ORDER BY n", "");
     while (query_next(query)) {
-        struct buf boxed = {0};
+        SCOPED_BUF boxed = {0};
         struct op op = {.body = query_text(query, 3)};
         size_t len = 0;
         const void *id = query_blob(query, 1, &len);
@@ -90,7 +90,6 @@ int64_t vault_box_stored(struct store *store, struct db *db)
                    boxed.data);
             n++;
         }
-        buf_fini(&boxed);
     }
     return n;
 }

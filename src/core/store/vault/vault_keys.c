@@ -5,6 +5,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/member_sql.h"
 #include "core/store/envelopes/erasure.h"
@@ -27,9 +28,9 @@ enum {
 static void derive(const unsigned char secret[KEY_SIZE], struct copy_key *out)
 {
     struct hub_keys source = {0};
+    SCOPED_WIPE(source);
     memcpy(source.box_secret, secret, KEY_SIZE);
     copy_key_derive(&source, out);
-    keys_wipe(&source, sizeof source);
 }
 
 static void read_station(struct store *store, char out[META_VALUE_MAX])
@@ -127,9 +128,8 @@ void vault_key_store(struct store *store)
         db_query(store->db,
                  READERS " AND box_key NOT IN (SELECT box_key FROM vault_reader WHERE key_id = ?2)",
                  "sb", station, state->key_id.bytes, (size_t)OP_ID_SIZE);
-    json_t *all = wrap_for(store->env, lacking, state->secret);
+    json_auto_t *all = wrap_for(store->env, lacking, state->secret);
     add_readers(store, &state->key_id, all);
-    json_decref(all);
 }
 
 bool vault_key_open(struct store *store, const struct op_id *id, const struct member_keys *keys,
@@ -141,8 +141,9 @@ bool vault_key_open(struct store *store, const struct op_id *id, const struct me
     if (!query_next(query)) {
         return false;
     }
-    struct arena arena = {0};
+    SCOPED_SECRET_ARENA arena = {0};
     struct hub_keys pair = {0};
+    SCOPED_WIPE(pair);
     char *secret = NULL;
     size_t wrapped_len = 0, len = 0;
     const unsigned char *wrapped = query_blob(query, 0, &wrapped_len);
@@ -154,9 +155,6 @@ bool vault_key_open(struct store *store, const struct op_id *id, const struct me
     if (is_open) {
         derive((const unsigned char *)secret, out);
     }
-    keys_wipe(&pair, sizeof pair);
-    arena_wipe(&arena);
-    arena_fini(&arena);
     return is_open;
 }
 
@@ -207,7 +205,7 @@ void vault_take_anew(struct store *store, const struct op_id *key, const json_t 
 bool vault_answer_anew(struct store *store, const struct hub_keys *keys, const char *station,
                        const json_t *question, struct buf *out)
 {
-    struct arena arena = {0};
+    SCOPED_SECRET_ARENA arena = {0};
     unsigned char for_hub[FOR_HUB_SIZE];
     char *labelled = NULL;
     size_t len = 0;
@@ -218,17 +216,13 @@ bool vault_answer_anew(struct store *store, const struct hub_keys *keys, const c
     if (keys != NULL && hex_decode(row_text(question, "rows"), for_hub, sizeof for_hub) &&
         personal_open(keys, &arena, for_hub, sizeof for_hub, &labelled, &len) == OK &&
         memcmp(labelled, label, sizeof label) == 0) {
-        json_t *all = wrap_for(store->env, db_query(store->db, READERS, "s", station),
-                               (const unsigned char *)labelled + sizeof label);
-        char *text = json_dumps(all, JSON_COMPACT);
+        json_auto_t *all = wrap_for(store->env, db_query(store->db, READERS, "s", station),
+                                    (const unsigned char *)labelled + sizeof label);
+        SCOPED_FREE char *text = json_dumps(all, JSON_COMPACT);
         buf_puts(out, text);
-        free(text);
-        json_decref(all);
     } else {
         buf_puts(out, "null");
     }
     buf_putc(out, '}');
-    arena_wipe(&arena);
-    arena_fini(&arena);
     return true;
 }

@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/database/spare.h"
 #include "core/store/envelopes/erasure.h"
@@ -35,22 +36,20 @@ static unsigned char *seal_text(struct store *store, const char *key, const char
                                 size_t *box_len)
 {
     size_t text_len = strlen(text), len = text_len / STEP * STEP + STEP;
-    char *padded = xalloc(len);
+    SCOPED_FREE char *padded = xalloc(len);
     unsigned char *box = xalloc(len + COPY_OVERHEAD);
     memcpy(padded, text, text_len + 1);
     vault_key_make(store);
     copy_key_seal(&store->vault->key, bind_key(key), padded, len, box);
     keys_wipe(padded, len);
-    free(padded);
     *box_len = len + COPY_OVERHEAD;
     return box;
 }
 
 static instant find_over_at(const struct vault_table *table, const char *text)
 {
-    json_t *body = table->over_at != NULL ? json_loads(text, 0, NULL) : NULL;
+    json_auto_t *body = table->over_at != NULL ? json_loads(text, 0, NULL) : NULL;
     instant at = body != NULL ? table->over_at(body) : 0;
-    json_decref(body);
     return at > 0 ? at - at % DAY_S + DAY_S : 0;
 }
 
@@ -118,12 +117,11 @@ void vault_stage(struct store *store, const struct vault_table *table, const cha
                  const char *text, struct buf *out)
 {
     size_t len = 0;
-    unsigned char *box = seal_text(store, key, text, &len);
+    SCOPED_FREE unsigned char *box = seal_text(store, key, text, &len);
     buf_puts(out, "{\"box\":");
     buf_put_json_hex(out, box, len);
     put_int(out, "over_at", find_over_at(table, text));
     buf_putc(out, '}');
-    free(box);
 }
 
 /* The rows that an op changes come with the answer after its verdict. */
@@ -155,13 +153,12 @@ static void merge_row(struct store *store, struct query *staged, int64_t seq)
         note_deletion(store);
         return;
     }
-    json_t *body = json_loads(query_text(staged, 3), 0, NULL);
+    json_auto_t *body = json_loads(query_text(staged, 3), 0, NULL);
     row.over_at = row_int(body, "over_at");
     row.box_len = strlen(row_text(body, "box")) / 2;
     row.box = xalloc(row.box_len + 1);
     (void)hex_decode(row_text(body, "box"), row.box, row.box_len);
     write_row(store, &row);
-    json_decref(body);
 }
 
 void vault_merge(struct store *store, bool is_snapshot)
@@ -265,9 +262,8 @@ static void repeat_row(struct store *store, const char *feed, const char *key, c
         const struct replica_row *row = (*one)->vault != NULL ? (*one)->rows : NULL;
         for (; row != NULL && row->table != NULL; row++) {
             if (str_equal(row->table, feed)) {
-                json_t *body = json_loads(text, 0, NULL);
+                json_auto_t *body = json_loads(text, 0, NULL);
                 row->merge(store, key, text, body);
-                json_decref(body);
             }
         }
     }
@@ -291,7 +287,7 @@ static bool open_row(struct opening *opening, struct query *row)
     const struct opened_key *key = find_key(opening, &id);
     const char *name = query_text(row, VAULT_COLUMN_KEY);
     bytes = query_blob(row, VAULT_COLUMN_BOX, &len);
-    char *text = xalloc(len + 1);
+    SCOPED_FREE char *text = xalloc(len + 1);
     bool is_open = key->is_open && copy_key_open(&key->key, bind_key(name), bytes, len, text);
     if (is_open && query_int(row, VAULT_COLUMN_OP) != 0) {
         repeat_op(opening->store, query_int(row, VAULT_COLUMN_OP), name, text);
@@ -299,7 +295,6 @@ static bool open_row(struct opening *opening, struct query *row)
         repeat_row(opening->store, query_text(row, VAULT_COLUMN_TABLE), name, text);
     }
     keys_wipe(text, len);
-    free(text);
     return is_open;
 }
 

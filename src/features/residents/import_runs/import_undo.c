@@ -3,6 +3,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/right.h"
 #include "core/store/envelopes/erasure.h"
@@ -138,9 +139,8 @@ static bool revert_row(struct application *a, const struct import_run *run, cons
         return revert_resident(a, run, row);
     }
     if (str_equal(row->kind, "building") && !row->is_used) {
-        json_t *was = json_loads(row->was, 0, NULL);
+        json_auto_t *was = json_loads(row->was, 0, NULL);
         people_put_building(a, was);
-        json_decref(was);
     }
     return !row->is_used;
 }
@@ -177,7 +177,7 @@ static bool next_row(struct store *store, const char *id, struct arena *arena, s
 
 void import_revert_effect(struct application *a)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct import_run run;
     struct row row;
     if (!import_run_find(a->store, row_text(a->body.json, "undo"), &run)) {
@@ -192,7 +192,6 @@ void import_revert_effect(struct application *a)
         db_run(a->store->db, "UPDATE import_run SET state = 'undone' WHERE id = ?1", "s", run.id);
     }
     import_log_touch(a, run.id);
-    arena_fini(&arena);
 }
 
 /* Whether a former envelope of the next slice is erased already: the hub was off when the time for

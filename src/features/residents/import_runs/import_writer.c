@@ -7,6 +7,7 @@
 #include <jansson.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/personal.h"
 #include "core/store/internal.h"
@@ -67,7 +68,7 @@ static bool is_overtaken(const struct import_writer *writer, struct store *store
 
 static void note_edits(struct import_writer *writer, struct store *store)
 {
-    struct arena scratch = {0};
+    SCOPED_SECRET_ARENA scratch = {0};
     struct quick_reader reader = {store, writer->request.keys, writer->key};
     struct query *query = db_query(store->db,
                                    "SELECT n, kind = 'building', body FROM op WHERE n > ?1"
@@ -78,15 +79,12 @@ static void note_edits(struct import_writer *writer, struct store *store)
         struct person_details details = {.name = ""};
         if (query_int(query, 1) != 0 ||
             quick_reader_open(&reader, query_int(query, 0), &scratch, &details)) {
-            json_t *body = json_loads(query_text(query, 2), 0, NULL);
+            json_auto_t *body = json_loads(query_text(query, 2), 0, NULL);
             uint64_t subject = import_subject(body, details.name);
             buf_append(&writer->edited, &subject, sizeof subject);
-            json_decref(body);
         }
     }
     quick_reader_fini(&reader);
-    arena_wipe(&scratch);
-    arena_fini(&scratch);
 }
 
 /* The rule for residents refuses the change of one who was corrected meanwhile. */
@@ -148,7 +146,7 @@ static enum status write_step(struct import_writer *writer, struct store *store,
                                     .by_staff = true,
                                     .member = member_id(writer)};
     struct verdict verdict;
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     buf_printf(&body, "{\"import\":\"%s\"", writer->attempt);
     if (context.member != NULL) {
         put_text(&body, "by", context.member);
@@ -157,7 +155,6 @@ static enum status write_step(struct import_writer *writer, struct store *store,
     enum status status =
         store_submit_as(store, step->kind, body.data, writer->ids,
                         step->personal != NULL ? envelope : NULL, &context, &verdict);
-    buf_fini(&body);
     char id[PERSON_ID_SIZE];
     struct person person;
     hex_encode(writer->ids->bytes, sizeof writer->ids->bytes, id);

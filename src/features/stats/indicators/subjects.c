@@ -95,7 +95,7 @@ static void read_versions(struct subjects *subjects)
     while (query_next(query)) {
         struct version *version = arena_alloc(subjects->arena, sizeof *version);
         struct versioned_object *object = subjects->objects;
-        json_t *facts = json_loads(query_text(query, VERSION_COLUMN_FACTS), 0, NULL);
+        json_auto_t *facts = json_loads(query_text(query, VERSION_COLUMN_FACTS), 0, NULL);
         *version = (struct version){
             .op = query_int(query, VERSION_COLUMN_OP),
             .at = query_int(query, VERSION_COLUMN_AT),
@@ -104,7 +104,6 @@ static void read_versions(struct subjects *subjects)
                             query_text(query, VERSION_COLUMN_KIND)),
                         .id = arena_strdup(subjects->arena, query_text(query, VERSION_COLUMN_ID))}};
         take_facts(subjects->arena, facts, version);
-        json_decref(facts);
         if (object == NULL || object->latest->subject.kind != version->subject.kind ||
             !str_equal(object->latest->subject.id, version->subject.id)) {
             object = arena_alloc(subjects->arena, sizeof *object);

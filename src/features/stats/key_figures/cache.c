@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "core/store/measure_sql.h"
@@ -52,17 +53,15 @@ struct key_cache *key_cache_create(void)
 void key_cache_destroy(struct key_cache *cache)
 {
     while (cache->stations != NULL) {
-        struct kept_station *station = cache->stations;
+        SCOPED_FREE struct kept_station *station = cache->stations;
         cache->stations = station->next;
         while (station->months != NULL) {
-            struct kept_month *month = station->months;
+            SCOPED_FREE struct kept_month *month = station->months;
             station->months = month->next;
             free(month->sums);
             buf_fini(&month->totals);
-            free(month);
         }
         free(station->id);
-        free(station);
     }
     pthread_mutex_destroy(&cache->mutex);
     free(cache);
@@ -182,17 +181,15 @@ struct key_sums *key_cache_read(struct key_cache *cache, const struct key_statio
 /* Only whole months are kept, so these days of one month are counted anew. */
 static void append_days(const struct key_station *station, struct months days, struct buf *totals)
 {
-    struct arena arena = {};
+    SCOPED_SECRET_ARENA arena = {};
     row_totals_append(count_begin(station->store, NULL, station->id, station->now, &arena), days,
                       totals);
-    arena_wipe(&arena);
-    arena_fini(&arena);
 }
 
 void key_cache_prepare_count(struct key_cache *cache, const struct key_station *station,
                              struct months months, struct count *count, struct arena *arena)
 {
-    struct buf totals = {0};
+    SCOPED_BUF totals = {0};
     struct key_sums *sums = arena_array(arena, key_station_count_regions(station), sizeof *sums);
     for (struct months month = months_around(months.first, A_MONTH); month.first <= months.last;
          month = months_move(month, 1)) {
@@ -204,13 +201,12 @@ void key_cache_prepare_count(struct key_cache *cache, const struct key_station *
         }
     }
     row_totals_use(count, months, &totals);
-    buf_fini(&totals);
 }
 
 /* False: the catalogue has no station at that index. */
 static bool refresh_station(struct key_cache *cache, struct store *store, size_t index, instant now)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     store_hold(store);
     const struct catalogue *catalogue = store_catalogue(store);
     bool is_there = catalogue != NULL && index < catalogue->stations_len;
@@ -223,7 +219,6 @@ static bool refresh_station(struct key_cache *cache, struct store *store, size_t
         }
     }
     store_let_go(store);
-    arena_fini(&arena);
     return is_there;
 }
 

@@ -1,6 +1,7 @@
 #include "features/stats/key_figures/key_figures.h"
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "core/i18n/msg/figures.h"
 #include "core/store/internal.h"
 #include "features/stats/indicators/row_totals.h"
@@ -155,7 +156,7 @@ void key_amount_add(struct amount *sum, struct amount more)
 void key_station_count(const struct key_station *station, struct months months,
                        struct key_sums *out, struct buf *totals)
 {
-    struct arena arena = {0};
+    SCOPED_SECRET_ARENA arena = {0};
     struct count *count = count_begin(station->store, NULL, station->id, station->now, &arena);
     for (enum key_figure key = 0; key < KEY_SERVICES; key++) {
         struct figure figure = keys[key].takes_entries && station->figures[key] != NULL
@@ -175,8 +176,6 @@ void key_station_count(const struct key_station *station, struct months months,
     if (totals != NULL) {
         row_totals_append(count, months, totals);
     }
-    arena_wipe(&arena);
-    arena_fini(&arena);
 }
 
 void key_sums_add(struct key_sums *total, const struct key_sums *more)

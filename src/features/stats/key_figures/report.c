@@ -1,5 +1,6 @@
 #include "features/stats/key_figures/report.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/figures.h"
 
@@ -161,7 +162,7 @@ static void count_station(struct making *making, const struct group *group, size
 {
     const struct paper_order *order = making->order;
     const struct key_row *row = group->rows[index];
-    struct arena read = {0};
+    SCOPED_SECRET_ARENA read = {0};
     struct count *count =
         count_begin(order->store, order->keys, row->station->id, order->now, &read);
     for (size_t i = 0; i < n; i++) {
@@ -181,8 +182,6 @@ static void count_station(struct making *making, const struct group *group, size
         key_amount_add(&lines[i].part, part);
         key_amount_add(&lines[i].whole, whole);
     }
-    arena_wipe(&read);
-    arena_fini(&read);
 }
 
 static struct paper_cell *add_form_line(struct making *making, const struct group *group,
@@ -273,7 +272,7 @@ static void put_own_form(struct making *making, const struct key_summary *summar
                          const struct report *report)
 {
     const struct paper_order *order = making->order;
-    struct arena read = {0};
+    SCOPED_SECRET_ARENA read = {0};
     making->count = count_begin(order->store, order->keys, order->station, order->now, &read);
     for (size_t i = 0; i < report->columns_len; i++) {
         struct months months = form_find_months(order, report->columns[i].span);
@@ -284,8 +283,6 @@ static void put_own_form(struct making *making, const struct key_summary *summar
     }
     form_add(making, report);
     making->count = NULL;
-    arena_wipe(&read);
-    arena_fini(&read);
 }
 
 size_t key_report_add(struct making *making, const struct key_summary *summary)

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/teams/recap.h"
@@ -76,7 +77,7 @@ static void restore_before(struct application *a, const char *newest)
 
 void supplement_restore_replaced(struct application *a, const char *batch)
 {
-    struct buf ids = {0};
+    SCOPED_BUF ids = {0};
     /* The amounts that the import still has, and its ops that only removed an amount. */
     struct query *query =
         db_query(a->store->db,
@@ -92,5 +93,4 @@ void supplement_restore_replaced(struct application *a, const char *batch)
     for (size_t at = 0; at < ids.len; at += strlen(ids.data + at) + 1) {
         restore_before(a, ids.data + at);
     }
-    buf_fini(&ids);
 }

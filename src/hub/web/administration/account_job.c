@@ -2,6 +2,7 @@
  * takes as long. Its secrets wait in the manager's login until badge.c has shown them. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/former_post.h"
 #include "core/staff/member.h"
@@ -14,7 +15,7 @@ void admin_make_version(const struct env *env, enum account_action action,
                         const struct member *account, char out[ADMIN_VERSION_SIZE])
 {
     unsigned char hash[HASH_SIZE];
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     out[0] = '\0';
     if (account == NULL || action == ACCOUNT_END) {
         return;
@@ -27,7 +28,6 @@ void admin_make_version(const struct env *env, enum account_action action,
     }
     env->hash(env->ctx, text.data, text.len, hash);
     hex_encode(hash, (ADMIN_VERSION_SIZE - 1) / 2, out);
-    buf_fini(&text);
 }
 
 void admin_put_version(const struct turn *turn, struct html *html, enum account_action action,

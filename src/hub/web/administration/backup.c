@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/recovery.h"
 #include "core/i18n/msg/backups.h"
@@ -145,11 +146,10 @@ struct download {
 
 static void destroy_download(struct job_addition *addition)
 {
-    struct download *download = (struct download *)addition;
+    SCOPED_FREE struct download *download = (struct download *)addition;
     if (download->fd >= 0) {
         close(download->fd);
     }
-    free(download);
 }
 
 static void note_download(struct counter_job *job, struct store *store)

@@ -2,6 +2,7 @@
  * stays in the manager's login, so that the page can be opened again on the way to the kiosk. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/fleet/enrol_code.h"
 #include "core/fleet/manage.h"
@@ -26,7 +27,9 @@ static void put_move_form(const struct turn *turn, struct html *html, const char
 static void put_code(struct html *html, const struct enrol_token *token)
 {
     struct enrol_code code;
+    SCOPED_WIPE(code);
     char text[ENROL_CODE_SIZE];
+    SCOPED_WIPE(text);
     enrol_token_format(token, code.token);
     addresses_read(html->store, &code.addresses);
     if (code.addresses.first[0] != '\0' && enrol_code_format(&code, text)) {
@@ -44,8 +47,6 @@ static void put_code(struct html *html, const struct enrol_token *token)
                "<p class=\"small\">%s</p><p><code>--enroll %s</code></p></details>",
                markup_icon_as(html, "down", "i caret"), html_say(html, MSG_ADMIN_ENROL_NO_SCANNER),
                html_say(html, MSG_ADMIN_ENROL_TYPED), code.token);
-    keys_wipe(&code, sizeof code);
-    keys_wipe(text, sizeof text);
 }
 
 static void put_enrolled(const struct turn *turn, struct html *html, const char *kiosk)
@@ -167,16 +168,15 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
 static void make_secret(const struct turn *turn, struct enrol_token *token)
 {
     unsigned char hash[HASH_SIZE];
+    SCOPED_WIPE(hash);
     char nonce[ADMIN_NONCE_SIZE];
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     form_take(turn->request->form, "turn", nonce, sizeof nonce);
     buf_printf(&text, "yizhan enrolment 1 %s %s %s", turn->cookie, token->station, nonce);
     turn->counter->env->hash(turn->counter->env->ctx, text.data, text.len, hash);
     memcpy(token->secret, hash, sizeof token->secret);
     memcpy(token->hub_key, turn->counter->keys->sign_public, sizeof token->hub_key);
-    keys_wipe(hash, sizeof hash);
     keys_wipe(text.data, text.len);
-    buf_fini(&text);
 }
 
 enum counter_next admin_take_enrol(struct turn *turn)

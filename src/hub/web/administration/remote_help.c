@@ -1,6 +1,7 @@
 /* 远程协助: the page of one kiosk, with its commands, its screenshot and its log. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/fleet/manage.h"
 #include "core/i18n/msg/administration.h"
@@ -96,7 +97,7 @@ static void put_lines_backwards(struct html *html, char *text)
 static void put_log(struct html *html, const char *id)
 {
     struct remote_command command;
-    struct buf log = {0};
+    SCOPED_BUF log = {0};
     struct web_card card = {html_say(html, MSG_REMOTE_LOG), "kiosk-log", .is_live = true};
     if (remote_find_result(html->store, id, REMOTE_LOG, &command, &log) && log.len > 0) {
         begin_result(html, card, command.ended_at);
@@ -107,7 +108,6 @@ static void put_log(struct html *html, const char *id)
     } else {
         put_empty_card(html, card, MSG_REMOTE_NO_LOG);
     }
-    buf_fini(&log);
 }
 
 enum counter_next admin_show_kiosk(struct turn *turn)
@@ -140,7 +140,7 @@ enum counter_next admin_send_screenshot(struct turn *turn)
 {
     struct kiosk_row kiosk;
     struct remote_command command;
-    struct buf jpeg = {0};
+    SCOPED_BUF jpeg = {0};
     if (!admin_require_kiosk(turn, &kiosk)) {
         return COUNTER_ANSWERS;
     }
@@ -154,7 +154,6 @@ enum counter_next admin_send_screenshot(struct turn *turn)
     } else {
         counter_refuse(turn, 404, MSG_REMOTE_NO_SCREENSHOT);
     }
-    buf_fini(&jpeg);
     return COUNTER_ANSWERS;
 }
 

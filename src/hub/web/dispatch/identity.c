@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/staff/member.h"
@@ -31,11 +32,11 @@ bool identity_find_phone(const struct counter *counter, struct store *store, con
                          struct linked_phone *out)
 {
     char cookie[COOKIE_SIZE], id[COOKIE_ID_SIZE];
+    SCOPED_WIPE(cookie);
     if (!identity_take_cookie(cookies, PHONE_COOKIE, cookie)) {
         return false;
     }
     cookie_id(counter->keys, cookie, id);
-    keys_wipe(cookie, sizeof cookie);
     return linked_phone_find(store, id, out);
 }
 
@@ -64,13 +65,13 @@ bool identity_find_offer(struct counter *counter, const char *path, char member[
 bool counter_find_member(struct counter *counter, const char *cookies, char out[CONTENT_ID_SIZE])
 {
     char cookie[COOKIE_SIZE];
+    SCOPED_WIPE(cookie);
     struct session *session = NULL;
     pthread_mutex_lock(&counter->mutex);
     bool is_in = identity_take_cookie(cookies, SESSION_COOKIE, cookie) &&
                  session_find(&counter->sessions, cookie, &session) == SESSION_IN;
     str_copy(out, CONTENT_ID_SIZE, is_in ? session->member : "");
     pthread_mutex_unlock(&counter->mutex);
-    keys_wipe(cookie, sizeof cookie);
     return is_in;
 }
 
@@ -78,6 +79,8 @@ static bool find_by_badge(struct store *store, const struct counter_request *req
                           struct member *out)
 {
     char typed[128], code[BADGE_CODE_SIZE], hash[BADGE_HASH_SIZE];
+    SCOPED_WIPE(typed);
+    SCOPED_WIPE(code);
     bool is_badge = request->form != NULL && str_equal(request->path, "/in") &&
                     form_take(request->form, "badge", typed, sizeof typed);
     if (is_badge) {
@@ -87,21 +90,17 @@ static bool find_by_badge(struct store *store, const struct counter_request *req
     if (is_badge) {
         badge_hash(code, hash);
     }
-    keys_wipe(typed, sizeof typed);
-    keys_wipe(code, sizeof code);
     return is_badge && member_find_any_badge(store, hash, out) && out->is_active;
 }
 
 static bool find_by_watch_cookie(const struct counter *counter, struct store *store,
                                  const char *cookies, struct member *out)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     const char *station = NULL;
     struct html page = {
         .arena = &arena, .store = store, .now = counter->env->wall(counter->env->ctx)};
-    bool is_found = watch_cookie_read(&page, counter->keys, cookies, out, &station);
-    arena_fini(&arena);
-    return is_found;
+    return watch_cookie_read(&page, counter->keys, cookies, out, &station);
 }
 
 bool counter_find_colleague(struct counter *counter, struct store *store,
@@ -209,13 +208,13 @@ void identity_take_badge(struct turn *turn)
 {
     struct counter_job *job = turn->job;
     char typed[128], hash[BADGE_HASH_SIZE];
+    SCOPED_WIPE(typed);
     bool is_badge =
         counter_take_typed(turn, "badge", typed, sizeof typed) && badge_parse(typed, job->code);
     if (is_badge) {
         badge_hash(job->code, hash);
     }
     identity_take_pin(turn, is_badge && member_find_any_badge(turn->store, hash, &job->member));
-    keys_wipe(typed, sizeof typed);
 }
 
 void identity_check_pin(struct counter_job *job)

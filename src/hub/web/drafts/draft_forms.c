@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/counter.h"
 #include "hub/form/form.h"
@@ -212,7 +213,7 @@ static const char *pick_fields(const char *form, struct arena *arena)
             is_worth_keeping = is_worth_keeping || len > 0;
         }
     }
-    struct buf more = {0};
+    SCOPED_SECRET_BUF more = {0};
     for (const char *at = form; *at != '\0'; at += *at == '&') {
         size_t len = strcspn(at, "&");
         if (str_starts(at, KEPT_PREFIX) && at[len - 1] != '=') {
@@ -224,7 +225,6 @@ static const char *pick_fields(const char *form, struct arena *arena)
         fields = arena_printf(arena, "%s%s", fields != NULL ? fields : "", more.data);
         is_worth_keeping = true;
     }
-    buf_wipe(&more);
     return fields == NULL || is_worth_keeping ? fields : "";
 }
 

@@ -54,11 +54,10 @@ static void add_categories(const struct sheet *sheet, struct level level, struct
     struct choices all = {0};
     add_objects(sheet, &all, KIND(CATEGORY));
     for (size_t i = 0; i < all.n; i++) {
-        json_t *category = objects_get(sheet->studio, CONTENT_CATEGORY, all.all[i].value);
+        json_auto_t *category = objects_get(sheet->studio, CONTENT_CATEGORY, all.all[i].value);
         if (str_equal(json_word(category, "of"), key_form_of(level.shape).category)) {
             add(sheet, choices, all.all[i]);
         }
-        json_decref(category);
     }
 }
 
@@ -77,7 +76,7 @@ static void add_further_categories(const struct sheet *sheet, struct level level
                                    struct choices *choices)
 {
     struct choices all = {0};
-    json_t *labels = json_object();
+    json_auto_t *labels = json_object();
     add_objects(sheet, &all, KIND(CATEGORY));
     for (size_t i = 0; i < all.n; i++) {
         struct choice choice = all.all[i];
@@ -103,7 +102,6 @@ static void add_further_categories(const struct sheet *sheet, struct level level
             }
         }
     }
-    json_decref(labels);
 }
 
 /* Visitors cannot open a form for staff, or a shared one that the station has declined or has
@@ -199,12 +197,10 @@ static void add_answers_of(const struct sheet *sheet, const char *id, struct cho
     const struct sections sections = sections_gather(store_mechanisms(sheet->store));
     const struct rule *rule =
         rule_find(section_of_kind(&sections, CONTENT_REQUEST)->shape, "fields");
-    json_t *request = objects_get(sheet->studio, CONTENT_REQUEST, id);
-    json_t *values = json_object();
+    json_auto_t *request = objects_get(sheet->studio, CONTENT_REQUEST, id);
+    json_auto_t *values = json_object();
     sheet_fill_key(sheet, values, "fields", rule, json_object_get(request, "fields"));
     add_answers(sheet, values, "", choices);
-    json_decref(values);
-    json_decref(request);
 }
 
 static void add_settled_answers(const struct sheet *sheet, struct level level,
@@ -241,13 +237,12 @@ static void add_matched_answers(const struct sheet *sheet, struct level level,
     }
     add_objects(sheet, &helps, KIND(HELP));
     for (size_t i = 0; i < helps.n; i++) {
-        json_t *help = objects_get(sheet->studio, CONTENT_HELP, helps.all[i].value);
+        json_auto_t *help = objects_get(sheet->studio, CONTENT_HELP, helps.all[i].value);
         const json_t *needs = json_object_get(help, "needs");
         for (size_t k = 0; k < json_array_size(needs); k++) {
             json_object_set_new(requests, json_word(json_array_get(needs, k), "request"),
                                 json_true());
         }
-        json_decref(help);
     }
     json_object_foreach(requests, id, unused)
     {

@@ -19,7 +19,7 @@ static bool read_rhythm(const struct sheet *sheet, struct recurrence *out, int32
     char why[WHY_SIZE];
     struct reader reader = {sheet->arena, "", "", why, sizeof why, false};
     struct queue queue = {0};
-    json_t *object = sheet_read(&copy);
+    json_auto_t *object = sheet_read(&copy);
     const json_t *repeat = json_object_get(object, "repeat");
     struct content_key key = content_key_of(sheet->shape, "repeat");
     bool is_whole =
@@ -28,12 +28,10 @@ static bool read_rhythm(const struct sheet *sheet, struct recurrence *out, int32
         is_whole = is_whole && !values_is_within(copy.problems[i].path, "repeat");
     }
     if (is_whole) {
-        json_t *row = json_pack("{s:O}", "repeat", repeat);
+        json_auto_t *row = json_pack("{s:O}", "repeat", repeat);
         read_queue(&reader, row, &queue);
-        json_decref(row);
     }
     (void)clock_parse(json_word(object, "ends"), ends_s);
-    json_decref(object);
     *out = queue.recurrence;
     return is_whole && !reader.has_failed;
 }

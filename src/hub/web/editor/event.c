@@ -50,13 +50,11 @@ static int32_t read_number(const struct sheet *sheet, const char *path, int32_t 
 {
     const struct rule rule = {.key = path, .type = VALUE_INT, .max = most};
     const char *problem = NULL;
-    json_t *value = get(sheet, path)[0] == '\0'
-                        ? NULL
-                        : content_key_read(&rule, get(sheet, path), sheet->today, sheet->lang,
-                                           sheet->arena, &problem);
-    int32_t number = (int32_t)json_integer_value(value);
-    json_decref(value);
-    return number;
+    json_auto_t *value = get(sheet, path)[0] == '\0'
+                             ? NULL
+                             : content_key_read(&rule, get(sheet, path), sheet->today, sheet->lang,
+                                                sheet->arena, &problem);
+    return (int32_t)json_integer_value(value);
 }
 
 /* ---- the deadline ---- */
@@ -378,7 +376,7 @@ static void put_service(struct sheet *sheet, struct html *html)
                    ? 0
                    : objects_list(sheet->studio, CONTENT_SERVICE, sheet->lang, sheet->arena, &all);
     for (size_t i = 0; i < n; i++) {
-        json_t *service = objects_get(sheet->studio, CONTENT_SERVICE, all[i].id);
+        json_auto_t *service = objects_get(sheet->studio, CONTENT_SERVICE, all[i].id);
         struct object_entry category;
         if (all[i].may_edit && all[i].state != OBJECT_NEW &&
             str_equal(json_word(service, "ref"), json_word(sheet->seen, "id")) &&
@@ -389,7 +387,6 @@ static void put_service(struct sheet *sheet, struct html *html)
                        place_edit_address(sheet->arena, sheet->station, CONTENT_SERVICE, all[i].id),
                        html_say(html, MSG_EVENT_FORM_AS_SERVICE, category.name));
         }
-        json_decref(service);
     }
 }
 

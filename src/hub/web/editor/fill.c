@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/copy.h"
 #include "features/studio/object_batch.h"
@@ -26,7 +27,7 @@ static void fill_list(const struct sheet *sheet, json_t *values, const char *pat
 {
     enum control control = sheet_control(rule);
     const char *between = control == CONTROL_LINES ? "\n" : ", ";
-    struct buf joined = {0};
+    SCOPED_BUF joined = {0};
     for (size_t i = 0; i < json_array_size(list); i++) {
         const json_t *item = json_array_get(list, i);
         const char *entry = values_entry(sheet->arena, path, i);
@@ -43,7 +44,6 @@ static void fill_list(const struct sheet *sheet, json_t *values, const char *pat
         }
     }
     values_set(values, path, joined.len > 0 ? joined.data : "");
-    buf_fini(&joined);
 }
 
 void sheet_fill_key(const struct sheet *sheet, json_t *values, const char *path,
@@ -136,18 +136,16 @@ static void suggest_home(struct sheet *sheet)
 
 void sheet_note_seen(struct sheet *sheet)
 {
-    char *seen = json_dumps(sheet->seen, JSON_COMPACT | JSON_ENSURE_ASCII);
+    SCOPED_FREE char *seen = json_dumps(sheet->seen, JSON_COMPACT | JSON_ENSURE_ASCII);
     values_set(sheet->values, VALUES_SEEN, seen);
-    free(seen);
 }
 
 void sheet_fill(struct sheet *sheet)
 {
     sheet_note_seen(sheet);
     if (json_object_size(sheet->seen) > 0) {
-        json_t *whole = sheet_add_implied(sheet, sheet->seen);
+        json_auto_t *whole = sheet_add_implied(sheet, sheet->seen);
         fill_object(sheet, sheet->values, "", sheet->shape, whole);
-        json_decref(whole);
         return;
     }
     fill_defaults(sheet, sheet_top(sheet));

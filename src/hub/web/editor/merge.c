@@ -40,13 +40,11 @@ static bool merge_key(struct sheet *sheet, const char *path, const struct rule *
                       struct merge_versions of)
 {
     struct merge merge = {.rule = MERGE_PREVAIL, .is_for_editor = true};
-    json_t *merged =
+    json_auto_t *merged =
         edit_merge_value(&merge, &(struct edit){{"", "", "", path}, of.base, of.mine}, of.current);
     /* After a clash the form no longer knows which Chinese its English was written for. */
-    json_t *shown = objects_drop_old_english(NULL, merge.has_clash ? of.base : NULL, merged);
+    json_auto_t *shown = objects_drop_old_english(NULL, merge.has_clash ? of.base : NULL, merged);
     refill(sheet, path, rule, shown);
-    json_decref(shown);
-    json_decref(merged);
     return !merge.has_clash && !merge.has_stale_english;
 }
 

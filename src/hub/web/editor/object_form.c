@@ -118,7 +118,7 @@ struct sheet *object_form_open(const struct editor_place *place, const char *sen
     if (!json_is_object(sheet->seen)) {
         json_decref(sheet->seen);
         sheet->seen = get_original(place, sheet->shape);
-        json_t *typed = json_copy(sheet->values);
+        json_auto_t *typed = json_copy(sheet->values);
         sheet_fill(sheet);
         if (sheet->kind == CONTENT_NOTICE && sent[0] == '\0') {
             sheet_fill_outage(sheet);
@@ -126,7 +126,6 @@ struct sheet *object_form_open(const struct editor_place *place, const char *sen
         ready_made_clear(place, sheet);
         service_form_fill(place, sheet);
         json_object_update(sheet->values, typed);
-        json_decref(typed);
     }
     if (sheet->kind == CONTENT_PAGE && json_object_get(sheet->seen, "card") != NULL) {
         struct shape *errand = arena_alloc(turn->arena, sizeof *errand);
@@ -150,9 +149,8 @@ void object_form_close(struct sheet *sheet)
 void object_form_catch_up(const struct editor_place *place, struct sheet *sheet)
 {
     if (!sheet->is_new) {
-        json_t *now = get_original(place, sheet->shape);
+        json_auto_t *now = get_original(place, sheet->shape);
         sheet_merge(sheet, now);
-        json_decref(now);
     }
 }
 
@@ -203,7 +201,7 @@ static bool lacks_words(const struct sheet *sheet, const json_t *object)
 struct preview_subject object_form_try(const struct editor_place *place, struct sheet *sheet,
                                        json_t **content)
 {
-    json_t *object = NULL;
+    json_auto_t *object = NULL;
     size_t conflicts = sheet->problems_len;
     struct object_change change = read_change(place, sheet, &object);
     struct object_result result =
@@ -222,7 +220,6 @@ struct preview_subject object_form_try(const struct editor_place *place, struct 
     if (lacks_words(sheet, object)) {
         sheet_add_problem(sheet, "zh", text_get(sheet->lang, MSG_LEDGER_MISSING));
     }
-    json_decref(object);
     service_form_attach(place, *content, result.id);
     return (struct preview_subject){
         .studio = sheet->studio,

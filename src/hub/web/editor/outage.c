@@ -250,12 +250,11 @@ void sheet_keep_outage_english(struct sheet *sheet, json_t *content, const char 
     if (sheet->is_new || values_get(sheet->values, SHEET_OUTAGE)[0] == '\0') {
         return;
     }
-    json_t *notice = sheet_read(sheet);
+    json_auto_t *notice = sheet_read(sheet);
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         (void)copy_set(content, &(struct thing){"notice", id, "", keys[i]},
                        json_object_get(notice, keys[i]));
     }
-    json_decref(notice);
 }
 
 static void put_field(struct sheet *sheet, struct html *html, const char *path, enum msg label,

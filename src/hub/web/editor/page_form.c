@@ -117,7 +117,7 @@ static void put_week(const struct sheet *sheet, struct html *html)
  * details. */
 static void put_estates(const struct sheet *sheet, struct html *html)
 {
-    json_t *estates = copy_list(objects_content(sheet->studio), "estate");
+    json_auto_t *estates = copy_list(objects_content(sheet->studio), "estate");
     size_t n = json_array_size(estates);
     const char **names = arena_array(html->arena, n, sizeof *names);
     for (size_t i = 0; i < n; i++) {
@@ -134,7 +134,6 @@ static void put_estates(const struct sheet *sheet, struct html *html)
                          " · <a href=\"" COUNTER_ROOT COUNTER_CONTENT "/estate?station=%s\">%s</a>",
                          n > 0 ? sheet->station : NULL,
                          html_say(html, MSG_EDITOR_STATION_CHANGE_ESTATES)));
-    json_decref(estates);
 }
 
 static void put_scope(const struct editor_place *place, const struct sheet *sheet,
@@ -408,7 +407,7 @@ enum counter_next editor_show_form(const struct editor_place *place)
     }
     place = object_form_find_target(place, draft.fields);
     struct sheet *sheet = object_form_open(place, draft.fields);
-    json_t *content = NULL;
+    json_auto_t *content = NULL;
     /* This URL parameter means that staff chose a picture file that was not uploaded. The form's
      * saved draft omits the file field, so the field is added again for validation to report it. */
     if (checked != NULL && str_equal(checked, PICTURES_FILE_FIELD)) {
@@ -434,7 +433,6 @@ enum counter_next editor_show_form(const struct editor_place *place)
         sheet->focus = turn_query(turn, "focus");
     }
     enum counter_next next = put_page(place, sheet, &draft, &subject);
-    json_decref(content);
     object_form_close(sheet);
     return next;
 }
@@ -446,7 +444,7 @@ enum counter_next editor_follow_form(const struct editor_place *place)
     place = object_form_find_target(place, turn->request->form);
     struct sheet *sheet = object_form_open(place, turn->request->form);
     struct html html = {turn->arena, turn->store, turn->lang, .now = env->wall(env->ctx)};
-    json_t *content = NULL;
+    json_auto_t *content = NULL;
     object_form_catch_up(place, sheet);
     sheet_prune(sheet);
     struct preview_subject subject = object_form_try(place, sheet, &content);
@@ -455,7 +453,6 @@ enum counter_next editor_follow_form(const struct editor_place *place)
     }
     preview_put_card(turn, &html, &subject);
     counter_answer_page(turn->answer, 200, html_end(&html));
-    json_decref(content);
     object_form_close(sheet);
     return COUNTER_ANSWERS;
 }

@@ -79,14 +79,12 @@ static enum saving put_content(const struct editor_place *place, struct sheet *s
 static enum saving put_object(const struct editor_place *place, struct sheet *sheet,
                               const char **id)
 {
-    json_t *content = NULL;
+    json_auto_t *content = NULL;
     *id = arena_strdup(sheet->arena, object_form_try(place, sheet, &content).id);
     if (content != NULL && sheet->kind == CONTENT_NOTICE) {
         sheet_keep_outage_english(sheet, content, place->id);
     }
-    enum saving saving = put_content(place, sheet, content);
-    json_decref(content);
-    return saving;
+    return put_content(place, sheet, content);
 }
 
 static enum saving save(const struct editor_place *place, struct sheet *sheet,

@@ -344,7 +344,7 @@ static void put_rows(const struct editor_place *place, struct html *html, const 
              follow_is_part_of_event(objects_content(studio), entry->id))) {
             continue;
         }
-        json_t *object = objects_get(studio, place->kind, entry->id);
+        json_auto_t *object = objects_get(studio, place->kind, entry->id);
         const char *summary = editor_summarise(html, object);
         if (place->kind == CONTENT_REQUEST) {
             summary = promise_words_fit(
@@ -355,7 +355,6 @@ static void put_rows(const struct editor_place *place, struct html *html, const 
             put_row(place, html, entry, json_word(object, "icon"), summary);
             has_foreign = has_foreign || (entry->is_shared && !entry->may_edit);
         }
-        json_decref(object);
     }
     struct markup rows = html_cut(html, mark);
     if (markup_is_empty(rows)) {

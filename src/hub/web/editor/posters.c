@@ -75,13 +75,13 @@ static json_t *add_posters(const struct editor_place *place, const struct poster
     const json_t *before = objects_content(place->sitting->studio);
     const char *station = place->sitting->station;
     json_t *after = json_copy((json_t *)before);
-    json_t *name = json_make_text(text_get(LANG_ZH, MSG_NOTICE_FORM_POSTER_NAME),
-                                  text_get(LANG_EN, MSG_NOTICE_FORM_POSTER_NAME));
+    json_auto_t *name = json_make_text(text_get(LANG_ZH, MSG_NOTICE_FORM_POSTER_NAME),
+                                       text_get(LANG_EN, MSG_NOTICE_FORM_POSTER_NAME));
     for (const struct uploaded_picture *one = form->pictures; one < form->pictures + form->n;
          one++) {
         char id[CONTENT_NAME_MAX + 1];
         edit_make_id("poster", station, one->hash, id);
-        json_t *notice =
+        json_auto_t *notice =
             json_pack("{ss ss ss sO sb so so s{sO ss si si}}", "id", id, "station", station, "kind",
                       "news", "title", name, "poster", true, "from", json_make_day(form->from.day),
                       "until", json_make_day(form->until.day), "photo", "name", name, "picture",
@@ -93,9 +93,7 @@ static json_t *add_posters(const struct editor_place *place, const struct poster
                        json_object_get(notice, "from"));
         (void)copy_set(after, &(struct thing){"notice", id, "", "until"},
                        json_object_get(notice, "until"));
-        json_decref(notice);
     }
-    json_decref(name);
     page_photos_settle(before, after, station);
     return after;
 }
@@ -190,11 +188,10 @@ enum counter_next editor_handle_posters(struct turn *turn)
         return put_page(&place, &form);
     }
     struct studio *studio = place.sitting->studio;
-    json_t *after = add_posters(&place, &form);
+    json_auto_t *after = add_posters(&place, &form);
     bool is_same = json_equal(after, objects_content(studio));
     struct object_sentences obstacles = objects_try_batch(studio, after, turn->lang, turn->arena);
     bool is_put = !is_same && objects_put_batch(studio, after, turn->lang, turn->arena);
-    json_decref(after);
     if (is_put) {
         return place_publish(&place, (struct object_sentences){0});
     }

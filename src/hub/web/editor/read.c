@@ -63,11 +63,10 @@ static day_number find_earliest(const struct sheet *sheet, struct level level, c
     }
     if (from != NULL) {
         const char *problem = NULL;
-        json_t *day = typed_key_read(from, sheet_value(sheet, level, "from"),
-                                     (struct moment_window){sheet->today, earliest}, sheet->lang,
-                                     sheet->arena, &problem);
+        json_auto_t *day = typed_key_read(from, sheet_value(sheet, level, "from"),
+                                          (struct moment_window){sheet->today, earliest},
+                                          sheet->lang, sheet->arena, &problem);
         earliest = day != NULL ? json_day(day) : earliest;
-        json_decref(day);
     }
     return earliest;
 }
@@ -164,16 +163,14 @@ static json_t *read_field(struct sheet *sheet, const json_t *values, struct leve
 static json_t *read_changed(struct sheet *sheet, struct level level, const struct rule *rule)
 {
     const json_t *seen = json_object_get(level.seen, rule->key);
-    json_t *untouched = json_object();
+    json_auto_t *untouched = json_object();
     sheet_fill_key(sheet, untouched, sheet_path(sheet, level, rule->key), rule, seen);
-    json_t *was = read_field(sheet, untouched, level, rule);
+    json_auto_t *was = read_field(sheet, untouched, level, rule);
     json_t *now = read_field(sheet, sheet->values, level, rule);
     if (seen != NULL && (was == now || json_equal(was, now))) {
         json_decref(now);
         now = json_deep_copy(seen);
     }
-    json_decref(was);
-    json_decref(untouched);
     return now;
 }
 
@@ -308,9 +305,8 @@ static void take_ids(struct sheet *sheet, const char *path, json_t *value)
 void sheet_name_entries(struct sheet *sheet)
 {
     size_t problems_len = sheet->problems_len;
-    json_t *object = sheet_read(sheet);
+    json_auto_t *object = sheet_read(sheet);
     objects_name_entries(sheet->studio, sheet->kind, object);
     take_ids(sheet, "", object);
-    json_decref(object);
     sheet->problems_len = problems_len;
 }

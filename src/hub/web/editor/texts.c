@@ -1,6 +1,7 @@
 /* A list of texts is typed as lines. The English has a field of its own with the same lines. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/copy.h"
 #include "core/i18n/msg/editor.h"
@@ -12,16 +13,14 @@
 /* Returns "" if no entry has this language. */
 static const char *join_lines(const json_t *list, enum lang lang, struct arena *arena)
 {
-    struct buf lines = {0};
+    SCOPED_BUF lines = {0};
     bool has_any = false;
     for (size_t i = 0; i < json_array_size(list); i++) {
         const char *line = json_text_only(json_array_get(list, i), lang);
         has_any = has_any || line[0] != '\0';
         buf_printf(&lines, "%s%s", i > 0 ? "\n" : "", line[0] != '\0' ? line : NO_ENGLISH);
     }
-    const char *text = has_any ? arena_strdup(arena, lines.data) : "";
-    buf_fini(&lines);
-    return text;
+    return has_any ? arena_strdup(arena, lines.data) : "";
 }
 
 void sheet_fill_texts(const struct sheet *sheet, json_t *values, const char *path,
@@ -61,9 +60,10 @@ json_t *sheet_read_texts(struct sheet *sheet, const json_t *values, struct level
     struct arena *arena = sheet->arena;
     const char *path = sheet_path(sheet, level, rule->key);
     const json_t *seen = json_object_get(level.seen, rule->key);
-    json_t *zh = split_lines(values_get(values, path), rule->max, arena);
-    json_t *en = split_lines(values_get(values, values_path(arena, path, "en")), rule->max, arena);
-    json_t *old = split_lines(join_lines(seen, LANG_EN, arena), rule->max, arena);
+    json_auto_t *zh = split_lines(values_get(values, path), rule->max, arena);
+    json_auto_t *en =
+        split_lines(values_get(values, values_path(arena, path, "en")), rule->max, arena);
+    json_auto_t *old = split_lines(join_lines(seen, LANG_EN, arena), rule->max, arena);
     bool is_untouched = json_equal(en, old);
     size_t n = json_array_size(zh), english_n = json_array_size(en);
     json_t *list = n > 0 ? json_array() : NULL;
@@ -80,8 +80,5 @@ json_t *sheet_read_texts(struct sheet *sheet, const json_t *values, struct level
         json_array_append_new(
             list, json_make_text(chinese, str_equal(english, NO_ENGLISH) ? "" : english));
     }
-    json_decref(old);
-    json_decref(en);
-    json_decref(zh);
     return list;
 }

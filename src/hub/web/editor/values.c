@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/url.h"
 #include "hub/form/form.h"
@@ -36,7 +37,7 @@ json_t *values_parse(const char *form, struct arena *arena)
 
 const char *values_encode(const json_t *values, struct arena *arena)
 {
-    struct buf form = {0};
+    SCOPED_BUF form = {0};
     const char *path = NULL;
     const json_t *value = NULL;
     json_object_foreach((json_t *)values, path, value)
@@ -45,9 +46,7 @@ const char *values_encode(const json_t *values, struct arena *arena)
         url_put_encoded(&form, json_string_value(value), json_string_length(value), "");
         buf_putc(&form, '&');
     }
-    const char *text = form.len > 0 ? arena_strdup(arena, form.data) : "";
-    buf_fini(&form);
-    return text;
+    return form.len > 0 ? arena_strdup(arena, form.data) : "";
 }
 
 const char *values_get(const json_t *values, const char *path)

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/i18n/msg/forms.h"
@@ -57,10 +58,10 @@ static void store_name(struct counter_job *job, struct store *store, size_t inde
 {
     const struct added_children *added = (const struct added_children *)job->addition;
     const struct env *env = job->counter->env;
-    struct buf personal = {0};
+    SCOPED_SECRET_BUF personal = {0};
     struct envelope envelope;
     struct verdict verdict = {.code = VERDICT_REFUSED};
-    unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = NULL;
     buf_puts(&personal, "{\"name\":");
     buf_put_json(&personal, added->names[index]);
     buf_putc(&personal, '}');
@@ -72,8 +73,6 @@ static void store_name(struct counter_job *job, struct store *store, size_t inde
                               &envelope, &verdict);
     }
     job->lacks_name = job->lacks_name || status != OK || verdict.code != VERDICT_ACCEPTED;
-    free(box);
-    buf_wipe(&personal);
 }
 
 static void store_names(struct counter_job *job, struct store *store)
@@ -85,10 +84,9 @@ static void store_names(struct counter_job *job, struct store *store)
 
 static void destroy(struct job_addition *addition)
 {
-    struct added_children *added = (struct added_children *)addition;
+    SCOPED_FREE struct added_children *added = (struct added_children *)addition;
     buf_fini(&added->body);
     keys_wipe(added, sizeof *added);
-    free(added);
 }
 
 /* ---- reading the form ---- */
@@ -114,7 +112,7 @@ static json_t *list_known(const json_t *guest)
 static bool read_names(struct turn *turn, const json_t *guest, int64_t seats,
                        struct added_children *added)
 {
-    json_t *known = list_known(guest);
+    json_auto_t *known = list_known(guest);
     bool is_good = true;
     for (int nth = (int)row_int(guest, "seats") + 1; is_good && nth <= seats; nth++) {
         char *name = form_take_pasted(turn->request->form, arena_printf(turn->arena, FIELD, nth),
@@ -133,14 +131,13 @@ static bool read_names(struct turn *turn, const json_t *guest, int64_t seats,
             json_object_set_new(known, name, json_true());
         }
     }
-    json_decref(known);
     return is_good;
 }
 
 bool added_children_take(struct turn *turn, int64_t seats)
 {
     struct counter_job *job = turn->job;
-    json_t *answer = counter_ask_desk(turn, "guest", job->ticket, "");
+    json_auto_t *answer = counter_ask_desk(turn, "guest", job->ticket, "");
     const json_t *guest = json_object_get(answer, "guest");
     bool is_good = true;
     if (adds_children(guest, seats)) {
@@ -159,6 +156,5 @@ bool added_children_take(struct turn *turn, int64_t seats)
                            "child_missing");
         }
     }
-    json_decref(answer);
     return is_good;
 }

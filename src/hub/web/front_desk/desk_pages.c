@@ -33,13 +33,11 @@ enum counter_next counter_show_guests(struct turn *turn)
     if (find[0] == '\0' && turn_chooses_station(turn)) {
         (void)str_copy(at_desk.member.station, sizeof at_desk.member.station, turn_station(turn));
     }
-    json_t *guests = counter_ask_desk(&at_desk, "guests", "", find);
-    json_t *there = find[0] == '\0' ? counter_ask_desk(&at_desk, "there", "", "") : NULL;
+    json_auto_t *guests = counter_ask_desk(&at_desk, "guests", "", find);
+    json_auto_t *there = find[0] == '\0' ? counter_ask_desk(&at_desk, "there", "", "") : NULL;
     frame_begin(turn, &html, NULL, "front");
     page_guests(&html, turn->session, guests, find, there, at_desk.member.station,
                 turn_query(turn, "added"));
-    json_decref(guests);
-    json_decref(there);
     return frame_end(turn, &html);
 }
 
@@ -50,18 +48,15 @@ enum counter_next counter_show_slip(struct turn *turn)
     if (!number_parse(turn->rest, ticket)) {
         return turn_go(turn, "");
     }
-    json_t *guest = counter_ask_desk(turn, "guest", ticket, "");
+    json_auto_t *guest = counter_ask_desk(turn, "guest", ticket, "");
     bool is_withheld = row_int(json_object_get(guest, "guest"), "is_withheld") != 0;
-    json_t *slip = is_withheld ? NULL : counter_ask_desk(turn, "slip", ticket, "");
-    json_t *held = counter_ask_desk(turn, "held", ticket, "");
+    json_auto_t *slip = is_withheld ? NULL : counter_ask_desk(turn, "slip", ticket, "");
+    json_auto_t *held = counter_ask_desk(turn, "held", ticket, "");
     struct slip_answers answers = {.guest = json_object_get(guest, "guest"),
                                    .slip = json_object_get(slip, "slip"),
                                    .held = json_object_get(held, "held")};
     frame_begin(turn, &html, NULL, "front column at-slip");
     page_slip(&html, turn->session, &turn->member, &answers, ticket);
-    json_decref(guest);
-    json_decref(slip);
-    json_decref(held);
     return frame_end(turn, &html);
 }
 
@@ -97,10 +92,9 @@ static enum counter_next show_answer(struct turn *turn, const char *question,
                                                  const json_t *answer))
 {
     struct html html;
-    json_t *answer = counter_ask_desk(turn, question, "", "all");
+    json_auto_t *answer = counter_ask_desk(turn, question, "", "all");
     frame_begin(turn, &html, NULL, "front column");
     put(&html, turn->session, answer);
-    json_decref(answer);
     return frame_end(turn, &html);
 }
 
@@ -112,12 +106,11 @@ enum counter_next counter_show_tell(struct turn *turn)
 enum counter_next counter_show_receipts(struct turn *turn)
 {
     struct html html;
-    json_t *answer = counter_ask_desk(turn, "receipts", "", turn->rest);
+    json_auto_t *answer = counter_ask_desk(turn, "receipts", "", turn->rest);
     frame_begin(turn, &html, NULL, "front column");
     if (!page_receipts(&html, answer)) {
         html_begin_head(&html, text_get(turn->lang, MSG_COUNTER_BAD_ADDRESS));
         html_write(&html, "</div>\n");
     }
-    json_decref(answer);
     return frame_end(turn, &html);
 }

@@ -185,7 +185,7 @@ static bool lists_problem(const struct health *health, bool is_today)
 static struct piles sort_findings(struct html *html, const struct health *health, bool is_today)
 {
     struct piles piles = {.has_problem_above = false};
-    json_t *dismissals = NULL;
+    json_auto_t *dismissals = NULL;
     bool is_passed_on = lists_problem(health, is_today);
     for (size_t i = 0; i < health->n; i++) {
         const struct health_finding *one = &health->findings[i];
@@ -215,7 +215,6 @@ static struct piles sort_findings(struct html *html, const struct health *health
                                        format_row(html, one, button, is_passed_on));
         piles.n[pile]++;
     }
-    json_decref(dismissals);
     return piles;
 }
 

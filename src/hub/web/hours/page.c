@@ -112,25 +112,22 @@ static json_t *make_content(const struct visit *visit, const struct hours_form *
 {
     const struct sitting *sitting = visit->place.sitting;
     json_t *content = json_copy((json_t *)objects_content(sitting->studio));
-    json_t *week = week_make_json(&form->week);
-    json_t *phone = form->has_night_phone ? json_string(form->night_phone) : NULL;
+    json_auto_t *week = week_make_json(&form->week);
+    json_auto_t *phone = form->has_night_phone ? json_string(form->night_phone) : NULL;
     (void)copy_set(content, &(struct thing){"station", sitting->station, "", "week"}, week);
     (void)copy_set(content, &(struct thing){"station", sitting->station, "", "night_phone"}, phone);
-    json_decref(phone);
-    json_decref(week);
     return content;
 }
 
 static void put_obstacles(struct html *html, const struct visit *visit,
                           const struct hours_form *form)
 {
-    json_t *content = make_content(visit, form);
+    json_auto_t *content = make_content(visit, form);
     struct object_sentences obstacles =
         objects_try_batch(visit->place.sitting->studio, content, html->lang, html->arena);
     for (size_t i = 0; i < obstacles.n; i++) {
         html_outcome(html, "bad", obstacles.all[i]);
     }
-    json_decref(content);
 }
 
 static bool has_weekly_duty(const struct catalogue *catalogue, const char *station)
@@ -197,9 +194,8 @@ enum counter_next hours_show(struct turn *turn)
     html_write(&html, "<form method=\"post\" id=\"hours\" action=\"" COUNTER_ROOT HOURS_PAGE "\">");
     html_hidden(&html, "token", html.token);
     html_hidden(&html, "station", visit.place.sitting->station);
-    json_t *seen = list_current(&visit);
+    json_auto_t *seen = list_current(&visit);
     html_hidden(&html, CHANGED_SEEN, changed_write_seen(seen, turn->arena));
-    json_decref(seen);
     visit.draft.fields = ""; /* The page has every value, so drafts.js need not restore any. */
     draft_put_permit(&html, &visit.draft);
     hours_form_put(&html, &form,
@@ -222,10 +218,9 @@ enum counter_next hours_take(struct turn *turn)
         return turn_go(turn, visit.draft.link);
     }
     struct studio *studio = visit.place.sitting->studio;
-    json_t *content = make_content(&visit, &form);
+    json_auto_t *content = make_content(&visit, &form);
     bool is_saved = json_equal(content, objects_content(studio)) ||
                     (is_merged && objects_put_batch(studio, content, turn->lang, turn->arena));
-    json_decref(content);
     if (!is_saved) {
         return turn_go(turn, visit.draft.link);
     }

@@ -1,6 +1,7 @@
 /* A call's place, its draft, and the way of its op to the writer. */
 #include "hub/web/intake/call.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/url.h"
 #include "core/content/catalogue/building.h"
@@ -263,12 +264,11 @@ bool intake_may_take(const struct intake *intake)
 
 static void sign_taking(struct turn *turn)
 {
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     buf_printf(&body, "{\"ticket\":\"%s\"", turn->job->jot.ticket);
     put_text(&body, "by", turn->member.id);
     buf_putc(&body, '}');
     signed_whole(turn, OP_TAKE, body.data);
-    buf_fini(&body);
 }
 
 bool intake_send(struct intake *intake)

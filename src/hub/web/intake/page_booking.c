@@ -1,4 +1,5 @@
 /* The pages on which staff book a session for a caller. */
+#include "base/scope.h"
 #include "core/domain/number.h"
 #include "core/i18n/booking_words.h"
 #include "core/i18n/msg/bookings.h"
@@ -115,14 +116,12 @@ static bool find_booking(struct turn *turn, struct ticket_view *out)
 {
     char ticket[TICKET_SIZE];
     struct right_matter matter;
-    struct buf json = {0};
-    bool is_found = number_parse(turn->rest, ticket) &&
-                    member_matter(turn->store, &turn->member, ticket, &matter) &&
-                    matter.is_booking && member_may(turn->member.role, RIGHT_JOT, &matter) &&
-                    query_ticket_json(turn->store, ticket, &json, NULL) &&
-                    ticket_view_parse(json.data, turn->arena, out) == OK;
-    buf_fini(&json);
-    return is_found;
+    SCOPED_BUF json = {0};
+    return number_parse(turn->rest, ticket) &&
+           member_matter(turn->store, &turn->member, ticket, &matter) && matter.is_booking &&
+           member_may(turn->member.role, RIGHT_JOT, &matter) &&
+           query_ticket_json(turn->store, ticket, &json, NULL) &&
+           ticket_view_parse(json.data, turn->arena, out) == OK;
 }
 
 static void put_heading(struct turn *turn, struct html *html, const struct ticket_view *view)

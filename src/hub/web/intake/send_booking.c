@@ -1,6 +1,7 @@
 /* The way of a caller's booking to the writer, and on to the page that follows it. */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/calendar.h"
 #include "hub/web/counter_private.h"
@@ -74,11 +75,10 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
     const struct outside_op *op = op_of(job->addition);
     const char *page =
         arena_printf(arena, COUNTER_ROOT "/new/booked/%s%s", find_ticket(op), job->then_query);
-    struct buf losses = {0};
+    SCOPED_BUF losses = {0};
     outside_put_losses(op, &losses);
     counter_redirect(answer,
                      losses.len > 0 ? counter_add_query(arena, page, losses.data + 1) : page);
-    buf_fini(&losses);
 }
 
 bool intake_send_booking(struct intake *intake)

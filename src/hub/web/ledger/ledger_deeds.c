@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/tables.h"
 #include "core/pages/ledger.h"
@@ -33,13 +34,12 @@ static void store_nothing(struct counter_job *job, struct store *store)
 
 static void destroy_more(struct job_addition *addition)
 {
-    struct more_ops *more = (struct more_ops *)addition;
+    SCOPED_FREE struct more_ops *more = (struct more_ops *)addition;
     for (size_t i = 0; i < more->n; i++) {
         buf_wipe(&more->ops[i].said);
         buf_wipe(&more->ops[i].personal);
     }
     free(more->ops);
-    free(more);
 }
 
 static struct more_ops *find_more(const struct counter_job *job)
@@ -124,7 +124,7 @@ static enum status submit_op(const struct counter *counter, struct store *store,
                              const struct signed_op *op, struct verdict *verdict)
 {
     struct envelope envelope;
-    unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = NULL;
     enum status status = OK;
     bool has_envelope = op->personal.len > 0;
     if (has_envelope) {
@@ -139,7 +139,6 @@ static enum status submit_op(const struct counter *counter, struct store *store,
         status = desk_submit(store, counter->env, op->kind, &op->id, op->said.data,
                              has_envelope ? &envelope : NULL, verdict);
     }
-    free(box);
     return status;
 }
 

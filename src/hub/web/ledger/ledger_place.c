@@ -32,10 +32,8 @@ static const char *form_key_of(const struct turn *turn, const char *subject, con
 
 static const char *find_typed(struct turn *turn, const char *key, const char *name)
 {
-    json_t *typed = json_loads(drafts_find(&turn->author, key).typed, 0, NULL);
-    const char *text = arena_strdup(turn->arena, row_text(typed, name));
-    json_decref(typed);
-    return text;
+    json_auto_t *typed = json_loads(drafts_find(&turn->author, key).typed, 0, NULL);
+    return arena_strdup(turn->arena, row_text(typed, name));
 }
 
 static const char *read_posted(const struct turn *turn, const char *name)
@@ -186,7 +184,7 @@ struct web_draft ledger_draft(struct turn *turn, const struct ledger_page *page)
 void ledger_remember(struct turn *turn, const struct ledger_page *page, const char *text)
 {
     struct web_draft draft = ledger_draft(turn, page);
-    json_t *typed = json_loads(draft.typed, 0, NULL);
+    json_auto_t *typed = json_loads(draft.typed, 0, NULL);
     typed = typed != NULL ? typed : json_object();
     if (text[0] != '\0') {
         json_object_set_new(typed, page->input.name, json_string(text));
@@ -196,7 +194,6 @@ void ledger_remember(struct turn *turn, const struct ledger_page *page, const ch
     size_t len = json_object_size(typed) > 0 ? json_dumpb(typed, NULL, 0, JSON_COMPACT) : 0;
     char *all = arena_alloc(turn->arena, len + 1);
     (void)json_dumpb(typed, all, len, JSON_COMPACT);
-    json_decref(typed);
     draft.typed = all;
     draft.fields = "";
     draft.link = arena_printf(turn->arena, COUNTER_LEDGER "/%s%s", page->input.then,

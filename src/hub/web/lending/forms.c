@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/domain/phone.h"
@@ -99,13 +100,12 @@ static enum counter_next send_signed(const struct lending_place *place, enum op_
                                      json_t *body)
 {
     json_object_set_new(body, "by", json_string(place->turn->member.id));
-    char *text = json_dumps(body, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
     json_decref(body);
     if (text == NULL) {
         return refuse(place, "", "failed");
     }
     signed_whole(place->turn, kind, text);
-    free(text);
     return start_job(place, kind == OP_COUNT ? "/count" : "");
 }
 

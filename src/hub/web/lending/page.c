@@ -1,6 +1,7 @@
 /* The first page: the scan field, the loans in their tabs, and the stock beside them. */
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/lending.h"
 #include "core/pages/ledger.h"
@@ -30,15 +31,13 @@ struct lists {
 static void read_shelf(const struct lending_place *place, struct shelf *out)
 {
     struct member member = place->turn->member;
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     (void)str_copy(member.station, sizeof member.station, place->station->id);
     shelf_put(
         &(struct ledger_asker){.store = place->turn->store, .member = &member, .now = place->now},
         NULL, &text);
-    json_t *answer = json_loads(text.data, 0, NULL);
+    json_auto_t *answer = json_loads(text.data, 0, NULL);
     shelf_take(answer, out);
-    json_decref(answer);
-    buf_fini(&text);
 }
 
 static const struct lists *read_lists(const struct lending_place *place)

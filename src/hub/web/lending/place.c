@@ -103,20 +103,18 @@ struct markup lending_describe_borrower(struct lending_place *place, const struc
     struct html *html = &place->html;
     struct ledger_call call = {
         .store = html->store, .keys = place->turn->counter->keys, .arena = html->arena};
-    json_t *person = loan->code[0] != '\0' ? ledger_open(&call, loan->op) : NULL;
+    json_auto_t *person = loan->code[0] != '\0' ? ledger_open(&call, loan->op) : NULL;
     const char *phone = row_text(person, "phone"), *name = row_text(person, "name");
     size_t len = strlen(phone);
     if (len > 0 || name[0] != '\0') {
         access_add_shown(&place->shown, loan->ticket);
     }
-    struct markup words =
-        html_format(html, "%s <small>%s %s</small>", name,
-                    len > TAIL ? html_say(html, MSG_LOAN_DESK_TAIL, phone + len - TAIL)
-                               : html_say(html, MSG_LOAN_DESK_NO_PHONE),
-                    len > TAIL && loan->returned_at == 0 ? markup_correct_phone(html, loan->ticket)
-                                                         : MARKUP(""));
-    json_decref(person);
-    return words;
+    return html_format(html, "%s <small>%s %s</small>", name,
+                       len > TAIL ? html_say(html, MSG_LOAN_DESK_TAIL, phone + len - TAIL)
+                                  : html_say(html, MSG_LOAN_DESK_NO_PHONE),
+                       len > TAIL && loan->returned_at == 0
+                           ? markup_correct_phone(html, loan->ticket)
+                           : MARKUP(""));
 }
 
 static struct ledger_call begin_call(const struct lending_place *place)

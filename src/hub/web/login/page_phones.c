@@ -1,6 +1,7 @@
 /* The page on which staff link a phone and see the phones that are linked. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/kiosk.h"
 #include "core/staff/member.h"
@@ -144,6 +145,7 @@ static void make_offer(struct turn *turn, const char *warden, const char *badge)
     struct counter *counter = turn->counter;
     struct link_offer *offer = &turn->session->offer;
     unsigned char secret[(LINK_CODE_SIZE - 1) / 2];
+    SCOPED_WIPE(secret);
     counter->env->random(counter->env->ctx, secret, sizeof secret);
     pthread_mutex_lock(&counter->mutex);
     keys_wipe(offer, sizeof *offer);
@@ -153,7 +155,6 @@ static void make_offer(struct turn *turn, const char *warden, const char *badge)
     str_copy(offer->warden, sizeof offer->warden, warden);
     str_copy(offer->badge, sizeof offer->badge, badge);
     pthread_mutex_unlock(&counter->mutex);
-    keys_wipe(secret, sizeof secret);
 }
 
 /* A linked phone cannot link another one, or unlinking a stolen phone would not be enough. */

@@ -3,6 +3,7 @@
  * place, so all three check the PIN in the same way. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/staff/member.h"
@@ -193,8 +194,10 @@ static const char *why_not(const struct counter_job *job, bool is_stored)
 static void begin_login(struct counter_job *job, struct arena *arena, struct counter_answer *answer)
 {
     char cookie[COOKIE_SIZE];
+    SCOPED_WIPE(cookie);
     struct sessions *sessions = &job->counter->sessions;
     struct login_secrets secrets = {.keys = job->keys};
+    SCOPED_WIPE(secrets);
     memcpy(secrets.sign_public, job->member.sign_public, sizeof secrets.sign_public);
     if (job->login.way == LOGIN_BY_BADGE) {
         memcpy(secrets.badge, job->code, sizeof secrets.badge);
@@ -208,8 +211,6 @@ static void begin_login(struct counter_job *job, struct arena *arena, struct cou
     session_make_cookie(sessions, true, cookie);
     session_begin(sessions, job->cookie, cookie, job->member.id, &secrets)->lang = job->lang;
     answer->cookie = counter_set_cookie(arena, SESSION_COOKIE, cookie, job->is_secure);
-    keys_wipe(cookie, sizeof cookie);
-    keys_wipe(&secrets, sizeof secrets);
 }
 
 static void redirect_with(const struct counter_job *job, const char *page, const char *why,

@@ -1,18 +1,18 @@
 /* Keeps the stored copy of the logins up to date, and reads it when the hub starts. */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "hub/web/counter_private.h"
 
 size_t counter_load_logins(struct counter *counter, struct store *store)
 {
-    struct login_row *rows = xalloc(SESSIONS_MAX * sizeof *rows);
+    SCOPED_FREE struct login_row *rows = xalloc(SESSIONS_MAX * sizeof *rows);
     size_t n = login_list(store, rows, SESSIONS_MAX);
     pthread_mutex_lock(&counter->mutex);
     for (size_t i = 0; i < n; i++) {
         session_import(&counter->sessions, &rows[i]);
     }
     pthread_mutex_unlock(&counter->mutex);
-    free(rows);
     return n;
 }
 
@@ -30,11 +30,10 @@ void counter_save_logins(struct counter *counter, struct store *store)
     size_t n = 0;
     int64_t failures = store_failures(store);
     pthread_mutex_lock(&counter->mutex);
-    struct login_row *rows = sessions_export(&counter->sessions, &n);
+    SCOPED_FREE struct login_row *rows = sessions_export(&counter->sessions, &n);
     counter->sessions.unsaved = UNSAVED_NOTHING;
     pthread_mutex_unlock(&counter->mutex);
     login_save_all(store, rows, n);
-    free(rows);
     if (store_failures(store) != failures) {
         counter_note_unsaved(counter);
     }

@@ -67,7 +67,7 @@ static void put_posters(struct html *html, const char *station, const json_t *ed
 
 static void put_steps(struct html *html, const struct publication *publication)
 {
-    json_t *edits = json_loads(publication->edits, 0, NULL);
+    json_auto_t *edits = json_loads(publication->edits, 0, NULL);
     put_posters(html, publication->station, edits);
     for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
         if (is_needed(&steps[i], edits)) {
@@ -81,7 +81,6 @@ static void put_steps(struct html *html, const struct publication *publication)
             html_notice_box(html, (struct web_notice){"next-step", .content = content});
         }
     }
-    json_decref(edits);
 }
 
 void after_publishing_put(struct html *html, const struct studio_view *view)

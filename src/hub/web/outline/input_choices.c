@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/url.h"
 #include "core/content/diff/copy.h"
@@ -67,10 +68,8 @@ static json_t *list_current(const struct studio_page *page)
 
 const char *input_choices_write_seen(const struct studio_page *page, struct arena *arena)
 {
-    json_t *current = list_current(page);
-    const char *seen = changed_write_seen(current, arena);
-    json_decref(current);
-    return seen;
+    json_auto_t *current = list_current(page);
+    return changed_write_seen(current, arena);
 }
 
 bool input_choices_catch_up(const struct studio_page *page, const char **form, struct arena *arena)
@@ -84,7 +83,7 @@ bool input_choices_catch_up(const struct studio_page *page, const char **form, s
     bool is_merged = changed_merge(*form, sent, current, arena);
     const json_t *text = json_object_get(sent, TEXT);
     const char *words[] = {json_text(text, LANG_ZH), json_word(text, "en")};
-    struct buf fields = {0};
+    SCOPED_BUF fields = {0};
     for (size_t i = 0; i < 2; i++) {
         buf_puts(&fields, i == 0 ? "zh=" : "&en=");
         url_put_encoded(&fields, words[i], strlen(words[i]), "");
@@ -95,7 +94,6 @@ bool input_choices_catch_up(const struct studio_page *page, const char **form, s
         buf_printf(&fields, "&" PREFIX "%s=%s", name, json_string_value(id));
     }
     *form = arena_strdup(arena, fields.data);
-    buf_fini(&fields);
     json_decref(current);
     json_decref(sent);
     return is_merged;

@@ -48,10 +48,9 @@ bool phone_has_today(const struct turn *turn)
 /* With the door, if the member may read that. */
 static const char *say_place(const struct request_view *view)
 {
-    json_t *places = view->person != NULL ? request_view_pick_answers(view, true) : NULL;
+    json_auto_t *places = view->person != NULL ? request_view_pick_answers(view, true) : NULL;
     const char *place = json_string_value(json_array_get(json_array_get(places, 0), 1));
     place = place != NULL ? arena_strdup(view->html->arena, place) : view->summary.where;
-    json_decref(places);
     return place;
 }
 
@@ -85,7 +84,7 @@ static struct web_button choose_button(const struct officer_page *page,
     struct html *html = page->html;
     struct ledger_asker asker = {html->store, page->reader.keys, page->reader.member, html->now,
                                  html->lang};
-    json_t *step = next_step_find(&asker, summary->ticket);
+    json_auto_t *step = next_step_find(&asker, summary->ticket);
     const char *path = row_text(step, "path");
     struct web_button button = {
         request_say(html->lang, &summary->status, TOLD_STAFF),
@@ -105,7 +104,6 @@ static struct web_button choose_button(const struct officer_page *page,
             move == OP_DONE ? "check" : "phone",
             .href = arena_printf(html->arena, "%s/%s", button.href, op_kind_word(move))};
     }
-    json_decref(step);
     return button;
 }
 
@@ -394,7 +392,7 @@ enum counter_next phone_show_today(struct turn *turn,
     const char *station = put_head(&page);
     html_write(&html, "<div class=\"stack\">\n");
     put_news(&page);
-    json_t *overview = counter_ask_desk(turn, "overview", "", "");
+    json_auto_t *overview = counter_ask_desk(turn, "overview", "", "");
     put_banners(&page, overview);
     size_t mark = html_mark(&html);
     size_t due = phone_put_round(
@@ -405,7 +403,6 @@ enum counter_next phone_show_today(struct turn *turn,
     put_jobs(&page, &day.lists[OFFICER_TODAY],
              due > 0 || day.untaken > 0 || day.lists[OFFICER_WAITING].n > 0 ||
                  day.lists[OFFICER_TO_RING].n > 0 || has_other_work(&html, overview));
-    json_decref(overview);
     put_list(&page, &day, OFFICER_WAITING);
     put_untaken(&html, &day);
     put_list(&page, &day, OFFICER_TO_RING);

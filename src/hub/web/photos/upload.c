@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/intake.h"
 #include "core/staff/envelope.h"
@@ -68,7 +69,7 @@ static enum status store_photo(const struct counter *counter, struct store *stor
 {
     struct envelope envelope;
     struct verdict verdict;
-    unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = NULL;
     enum status status = envelope_seal(store, counter->env, counter->costs->phone, &photo->jpeg, "",
                                        &box, &envelope);
     envelope.erase_days = erase_days;
@@ -76,7 +77,6 @@ static enum status store_photo(const struct counter *counter, struct store *stor
         status = desk_submit(store, counter->env, OP_PHOTO, &photo->op, photo->body.data, &envelope,
                              &verdict);
     }
-    free(box);
     if (status == OK && verdict.code != VERDICT_ACCEPTED) {
         LOG_WARN("a photo of a request was refused: %s", reason_word(verdict.reason));
     }
@@ -93,12 +93,11 @@ static void store_photos(struct counter_job *job, struct store *store)
 
 static void destroy_batch(struct job_addition *addition)
 {
-    struct photo_batch *batch = (struct photo_batch *)addition;
+    SCOPED_FREE struct photo_batch *batch = (struct photo_batch *)addition;
     for (size_t i = 0; i < batch->n; i++) {
         buf_wipe(&batch->photos[i].jpeg);
         buf_fini(&batch->photos[i].body);
     }
-    free(batch);
 }
 
 /* The id follows from that of the form's op, so a form that is sent twice has its photos once. */
@@ -108,11 +107,10 @@ static void sign_photo(const struct turn *turn, size_t number, bool is_shown,
     const struct env *env = turn->counter->env;
     const struct counter_job *job = turn->job;
     unsigned char hash[HASH_SIZE];
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     buf_printf(&text, "yizhan photo 1 %zu ", number);
     buf_append(&text, job->op.bytes, sizeof job->op.bytes);
     env->hash(env->ctx, text.data, text.len, hash);
-    buf_fini(&text);
     memcpy(photo->op.bytes, hash, sizeof photo->op.bytes);
     request_photo_put_body(job->ticket, &job->op, turn->member.id, is_shown, &photo->body);
     member_sign(&turn->session->keys, &photo->op, job->origin, op_kind_word(OP_PHOTO),

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/look.h"
 #include "core/i18n/msg/counter.h"
@@ -50,8 +51,8 @@ const char *pictures_explain(enum upload_result result, int least_px, enum lang 
 /* The new hash takes the place of the one that the form was sent with. */
 static void note_in_draft(struct counter_job *job, struct store *reader, const char *hash)
 {
-    struct arena arena = {0};
-    struct buf fields = {0};
+    SCOPED_SECRET_ARENA arena = {0};
+    SCOPED_SECRET_BUF fields = {0};
     struct draft_author author = {&job->counter->drafts, reader, &arena,
                                   arena_strdup(&arena, job->kept.member)};
     struct web_draft draft = drafts_find(&author, arena_strdup(&arena, job->kept.key));
@@ -66,9 +67,6 @@ static void note_in_draft(struct counter_job *job, struct store *reader, const c
     draft.fields = fields.data;
     draft.link = job->onward;
     drafts_put(&author, &draft, &job->kept);
-    buf_wipe(&fields);
-    arena_wipe(&arena);
-    arena_fini(&arena);
 }
 
 static enum counter_next pack(struct counter_job *job, struct store *reader)
@@ -131,9 +129,8 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
 
 static void destroy(struct job_addition *addition)
 {
-    struct picture_job *picture = (struct picture_job *)addition;
+    SCOPED_FREE struct picture_job *picture = (struct picture_job *)addition;
     buf_fini(&picture->packed.bytes);
-    free(picture);
 }
 
 /* ---- the addresses ---- */
@@ -204,7 +201,7 @@ static bool is_logo_hash(const struct catalogue *catalogue, const char *hash)
 
 enum counter_next pictures_show(struct turn *turn)
 {
-    struct buf bytes = {0};
+    SCOPED_BUF bytes = {0};
     int64_t size = 0;
     if (!is_logo_hash(store_catalogue(turn->store), turn->rest) && !may_edit(turn)) {
         return COUNTER_ANSWERS;
@@ -220,6 +217,5 @@ enum counter_next pictures_show(struct turn *turn)
     } else {
         counter_refuse(turn, NOT_FOUND, MSG_PICTURES_GONE);
     }
-    buf_fini(&bytes);
     return COUNTER_ANSWERS;
 }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/i18n/msg/common.h"
@@ -74,7 +75,7 @@ static size_t list_rows(const struct announcer *by, day_number first, day_number
 {
     const struct catalogue *catalogue = store_catalogue(by->store);
     const struct series *event = NULL;
-    struct buf found = {0};
+    SCOPED_BUF found = {0};
     for (size_t i = 0; (event = timetable_programme_at(catalogue, i)) != NULL; i++) {
         bool is_listed = !event->is_room && catalogue_is_for(event->station, by->station->id);
         for (day_number day = first; is_listed && day < end; day++) {
@@ -91,7 +92,6 @@ static size_t list_rows(const struct announcer *by, day_number first, day_number
     if (n > 0) {
         qsort(memcpy(*out, found.data, found.len), n, sizeof **out, by_start);
     }
-    buf_fini(&found);
     return n;
 }
 

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/words.h"
 #include "core/i18n/msg/editor.h"
@@ -126,12 +127,11 @@ void programme_put_plans(const struct programme_page *page, struct html *html)
         const struct publication_row *row = &rows.all[r];
         bool is_planned = row->state == PUBLICATION_PLANNED;
         if (str_equal(row->station, page->installer.station) && (is_planned || row->ends_at != 0)) {
-            json_t *edits =
+            json_auto_t *edits =
                 is_planned ? json_incref(row->edits) : overlap_drop_overtaken(row, rows);
             for (size_t i = 0; i < json_array_size(edits); i++) {
                 put_plan(page, html, row, edit_at(edits, i));
             }
-            json_decref(edits);
         }
     }
     publication_rows_fini(&rows);
@@ -185,14 +185,13 @@ bool programme_is_confirmed(const struct programme_page *page, const char *stamp
 
 const char *programme_stamp_change(const struct programme_page *page, const json_t *after)
 {
-    json_t *edits = edits_between(page->examples.features, page->installer.content, after);
+    json_auto_t *edits = edits_between(page->examples.features, page->installer.content, after);
     uint64_t hash = HASH_BEGIN;
     for (size_t i = 0; i < json_array_size(edits); i++) {
-        char *text = json_dumps(json_array_get(edits, i), JSON_COMPACT | JSON_SORT_KEYS);
+        SCOPED_FREE char *text =
+            json_dumps(json_array_get(edits, i), JSON_COMPACT | JSON_SORT_KEYS);
         hash += hash_text(HASH_BEGIN, text);
-        free(text);
     }
-    json_decref(edits);
     return arena_printf(page->turn->arena, "%08x", (unsigned)(hash >> 32));
 }
 

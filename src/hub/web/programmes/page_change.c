@@ -21,12 +21,11 @@ static json_t *list_answers(const struct questions *questions)
 /* Gives the untouched questions their current answers. Returns false at a conflict. */
 static bool catch_up(struct turn *turn, struct questions *questions, const json_t *current)
 {
-    json_t *sent = list_answers(questions);
+    json_auto_t *sent = list_answers(questions);
     bool is_merged = changed_merge(turn->request->form, sent, current, turn->arena);
     for (struct question *one = questions->all; one < questions->all + questions->n; one++) {
         one->typed = arena_strdup(turn->arena, values_get(sent, one->name));
     }
-    json_decref(sent);
     return is_merged;
 }
 
@@ -105,7 +104,7 @@ enum counter_next programme_handle_change(const struct programme_page *page)
     }
     json_t *current = list_answers(&questions);
     const char *seen = changed_write_seen(current, turn->arena);
-    json_t *after = json_copy((json_t *)page->installer.content);
+    json_auto_t *after = json_copy((json_t *)page->installer.content);
     bool is_sent = questions.n > 0 && programme_take_field(page, "change") != NULL &&
                    question_fields_take(turn, &questions);
     bool has_conflict = is_sent && !catch_up(turn, &questions, current);
@@ -117,7 +116,6 @@ enum counter_next programme_handle_change(const struct programme_page *page)
     if (is_filled && (json_equal(after, page->installer.content) ||
                       (!has_conflict && objects_put_batch(page->place.sitting->studio, after,
                                                           turn->lang, turn->arena)))) {
-        json_decref(after);
         return place_go_on(&page->place, true);
     }
     programme_begin_page(page, &html, programme_name(page, page->row), "column");
@@ -129,7 +127,6 @@ enum counter_next programme_handle_change(const struct programme_page *page)
     if (!is_filled || !programme_put_obstacles(page, &html, after)) {
         editor_put_unpublished(&page->place, &html);
     }
-    json_decref(after);
     if (questions.n > 0) {
         put_facts(page, &html, &questions, &tiles, seen);
     }

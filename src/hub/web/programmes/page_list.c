@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/i18n/msg/editor.h"
@@ -44,7 +45,7 @@ static bool is_unpublished(const struct programme_page *page, const json_t *orig
 static void count_untold(const struct programme_page *page, const struct html *html,
                          struct row *rows, size_t n)
 {
-    struct concerned_row *all = NULL;
+    SCOPED_FREE struct concerned_row *all = NULL;
     size_t len = guest_changed(html->store, page->installer.station, html->now, &all);
     for (size_t i = 0; i < len; i++) {
         const char *event = arena_printf(html->arena, "series/%s", all[i].programme);
@@ -58,7 +59,6 @@ static void count_untold(const struct programme_page *page, const struct html *h
             }
         }
     }
-    free(all);
 }
 
 /* Many programmes have the same category or figure, so its update is not shown in their rows. */
@@ -107,7 +107,7 @@ static int compare_rows(const void *a, const void *b)
 static size_t make_rows(const struct programme_page *page, const json_t *marks,
                         const struct html *html, struct row *rows)
 {
-    json_t *origins = origin_gather(objects_published_content(page->place.sitting->studio));
+    json_auto_t *origins = origin_gather(objects_published_content(page->place.sitting->studio));
     const bool *may_stop = programme_list_stoppable(page);
     size_t n = 0;
     for (size_t i = 1; i < page->list.len; i++) {
@@ -120,7 +120,6 @@ static size_t make_rows(const struct programme_page *page, const json_t *marks,
                                  .may_stop = may_stop[i]};
         mark_updates(page, marks, &rows[n - 1]);
     }
-    json_decref(origins);
     count_untold(page, html, rows, n);
     qsort(rows, n, sizeof *rows, compare_rows);
     return n;
@@ -327,7 +326,7 @@ static bool put_covered(const struct programme_page *page, struct html *html, co
                         const struct row *shown, size_t n)
 {
     enum { ROWS_MAX = 6 };
-    json_t *known = json_object();
+    json_auto_t *known = json_object();
     for (size_t i = 0; i < n; i++) {
         if (shown[i].installed->objects_len > 0) {
             json_object_set_new(known, shown[i].installed->objects[0].name, json_true());
@@ -338,7 +337,6 @@ static bool put_covered(const struct programme_page *page, struct html *html, co
                      &(struct search_wish){page->installer.station, words, ROWS_MAX,
                                            .may_edit = true, .wants_mentions = true,
                                            .known = known});
-    json_decref(known);
     struct markup rows = html_cut(html, mark);
     if (!markup_is_empty(rows)) {
         html_write(html, "<h2 class=\"group-name\">%s</h2><ul class=\"rows\">%s</ul>",
@@ -416,11 +414,10 @@ enum counter_next programmes_show_list(struct turn *turn)
     editor_put_unpublished(&page.place, &html);
     editor_put_station(&page.place, &html);
     programme_put_plans(&page, &html);
-    json_t *marks = updates_read_marks(turn, page.installer.station);
+    json_auto_t *marks = updates_read_marks(turn, page.installer.station);
     put_updates(&page, marks, &html);
     html_write(&html, "<div class=\"split narrow\">");
     put_rows(&page, marks, &html);
-    json_decref(marks);
     programme_put_additions(&page, &html);
     html_write(&html, "</div>\n");
     return frame_end(turn, &html);

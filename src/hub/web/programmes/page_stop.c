@@ -99,7 +99,7 @@ static enum counter_next show(const struct programme_page *page, const json_t *a
         html_notice(&html, "bad", html_say(&html, MSG_PROGRAMMES_STAYS));
         return frame_end(turn, &html);
     }
-    json_t *edits = edits_between(page->examples.features, page->installer.content, after);
+    json_auto_t *edits = edits_between(page->examples.features, page->installer.content, after);
     enum reason reason = live_guard_judge(turn->store, edits, html.now);
     const char *hindered = find_hindered(page, after);
     if (reason != REASON_NONE) {
@@ -109,7 +109,6 @@ static enum counter_next show(const struct programme_page *page, const json_t *a
     } else if (!programme_put_obstacles(page, &html, after)) {
         put_question(page, &html, after, edits);
     }
-    json_decref(edits);
     return frame_end(turn, &html);
 }
 
@@ -117,9 +116,9 @@ static enum counter_next show(const struct programme_page *page, const json_t *a
  * records keep the values that will follow it. */
 static void keep_lasting_values(const struct programme_page *page, json_t *after)
 {
-    json_t *lasting = objects_read_lasting_content(page->place.sitting->studio);
-    json_t *ends = edits_between(page->examples.features, page->installer.content, lasting);
-    json_t *content = json_copy((json_t *)page->installer.content);
+    json_auto_t *lasting = objects_read_lasting_content(page->place.sitting->studio);
+    json_auto_t *ends = edits_between(page->examples.features, page->installer.content, lasting);
+    json_auto_t *content = json_copy((json_t *)page->installer.content);
     bool has_changed = false;
     for (size_t i = 0; i < json_array_size(ends); i++) {
         struct edit edit = edit_at(ends, i);
@@ -135,9 +134,6 @@ static void keep_lasting_values(const struct programme_page *page, json_t *after
         json_object_update(after, change.content);
         addition_fini(&change);
     }
-    json_decref(content);
-    json_decref(ends);
-    json_decref(lasting);
 }
 
 enum counter_next programme_handle_stop(const struct programme_page *page)

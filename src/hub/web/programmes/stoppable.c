@@ -118,11 +118,10 @@ const bool *programme_list_stoppable(const struct programme_page *page)
 {
     bool is_head = page->turn->member.role == MEMBER_HEAD;
     bool *may = arena_array(page->turn->arena, page->list.len, sizeof *may);
-    json_t *guarded = is_head ? NULL : gather_guarded(page);
+    json_auto_t *guarded = is_head ? NULL : gather_guarded(page);
     for (size_t i = 0; i < page->list.len; i++) {
         may[i] = stopping_is_possible(page->installer.content, &page->list.all[i]) &&
                  (is_head || !needs_head(page, guarded, i));
     }
-    json_decref(guarded);
     return may;
 }

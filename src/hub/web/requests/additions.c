@@ -23,7 +23,7 @@ static void put_addition(const struct request_view *view, const struct addition 
 {
     struct html *html = view->html;
     char number[NUMBER_SHOWN_SIZE];
-    json_t *envelope = request_reader_open(&view->reader, one->ticket, one->op);
+    json_auto_t *envelope = request_reader_open(&view->reader, one->ticket, one->op);
     if (envelope == NULL) {
         return;
     }
@@ -40,7 +40,6 @@ static void put_addition(const struct request_view *view, const struct addition 
     if (crisis_form_find_in_addition(one) != CRISIS_NONE) {
         html_notice(html, "bad", html_say(html, MSG_CRISIS_MARK_HINT));
     }
-    json_decref(envelope);
 }
 
 void request_put_additions(const struct request_view *view)

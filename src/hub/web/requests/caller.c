@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/i18n/msg/figures.h"
@@ -127,12 +128,11 @@ bool request_take_callers_move(struct turn *turn, enum op_kind kind)
 void request_submit_callers_move(struct counter_job *job, struct store *store)
 {
     struct envelope envelope;
-    unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = NULL;
     job->status =
         envelope_seal_texts(store, job->counter->env, job->kind, &job->said, &box, &envelope);
     if (job->status == OK) {
         job->status = stead_submit(store, job->counter->env, job->kind, &job->op, "",
                                    job->said.data, box != NULL ? &envelope : NULL, &job->verdict);
     }
-    free(box);
 }

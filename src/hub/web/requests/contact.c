@@ -77,13 +77,12 @@ static void put_phone(const struct request_view *view, const char *phone)
 
 static void put_places(const struct request_view *view)
 {
-    json_t *places = request_view_pick_answers(view, true);
+    json_auto_t *places = request_view_pick_answers(view, true);
     if (json_array_size(places) > 0) {
         html_write(view->html, "<dl class=\"answers\">");
         page_put_answers(view->html, places);
         html_write(view->html, "</dl>");
     }
-    json_decref(places);
 }
 
 static void put_person(const struct request_view *view, const json_t *person)
@@ -136,16 +135,15 @@ static json_t *open_for_wishes(const struct request_view *view)
         !member_may(reader->member->role, RIGHT_OPEN_REQUEST, &view->rights)) {
         return json_incref(view->person);
     }
-    json_t *person = envelope_open(reader->store, reader->keys, view->summary.op, NULL);
+    json_auto_t *person = envelope_open(reader->store, reader->keys, view->summary.op, NULL);
     bool has_wish = wants_text(person) || reads_english(person);
-    json_decref(person);
     return has_wish ? request_reader_open(reader, view->summary.ticket, view->summary.op) : NULL;
 }
 
 void request_put_wishes(const struct request_view *view)
 {
     struct html *html = view->html;
-    json_t *person = open_for_wishes(view);
+    json_auto_t *person = open_for_wishes(view);
     if (reads_english(person)) {
         html_notice(html, "warn", html_say(html, MSG_REQUESTS_READS_ENGLISH));
     }
@@ -154,7 +152,6 @@ void request_put_wishes(const struct request_view *view)
                     html_say(html, can_text(view) ? MSG_REQUESTS_WANTS_TEXT
                                                   : MSG_REQUESTS_WANTS_TEXT_BY_HAND));
     }
-    json_decref(person);
 }
 
 /* Any other request's unread reply gets a row on the list of people to tell. */

@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/i18n/msg/counter.h"
@@ -81,24 +82,22 @@ static void add_internal_note(struct turn *turn, const char *text)
 
 static void sign_call_back(struct turn *turn, const char *result)
 {
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     buf_printf(&body, "{\"ticket\":\"%s\"", turn->job->ticket);
     put_text(&body, "by", turn->member.id);
     put_text(&body, "result", result);
     buf_putc(&body, '}');
     signed_whole(turn, OP_CALL_BACK, body.data);
-    buf_fini(&body);
 }
 
 static void sign_showing(struct turn *turn, const char *photo, const char *result)
 {
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     buf_printf(&body, "{\"ticket\":\"%s\"", turn->job->ticket);
     put_text(&body, "by", turn->member.id);
     put_text(&body, "op", photo);
     buf_printf(&body, ",\"number\":%d}", str_equal(result, "shown"));
     signed_whole(turn, OP_PHOTO_SHOW, body.data);
-    buf_fini(&body);
 }
 
 /* A transfer to an outside party is the op that passes the request on. OP_KIND_COUNT: the form is
@@ -128,23 +127,21 @@ struct following_reply {
 
 static void destroy_reply(struct job_addition *addition)
 {
-    struct following_reply *reply = (struct following_reply *)addition;
+    SCOPED_FREE struct following_reply *reply = (struct following_reply *)addition;
     buf_wipe(&reply->said);
     buf_wipe(&reply->personal);
-    free(reply);
 }
 
 /* It is signed in the job, and then moved out of it. */
 static void sign_following_reply(struct turn *turn, const char *words)
 {
     struct counter_job *job = turn->job;
-    struct buf body = {0};
+    SCOPED_SECRET_BUF body = {0};
     buf_printf(&body, "{\"ticket\":\"%s\"", job->ticket);
     put_text(&body, "by", turn->member.id);
     put_text(&body, "note", words);
     buf_putc(&body, '}');
     signed_whole(turn, OP_REPLY, body.data);
-    buf_wipe(&body);
     struct following_reply *reply = xalloc(sizeof *reply);
     *reply = (struct following_reply){
         {.destroy = destroy_reply}, job->op, job->said, job->personal, job->erase_days};

@@ -4,6 +4,7 @@
  *   desk, words, release0 …, note, until      as the op needs them */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/jobs.h"
@@ -237,9 +238,8 @@ bool request_sign_job(struct turn *turn, enum op_kind kind, const char *party)
         body.note == NULL || (until[0] != '\0' && !str_to_int(until, 0, INT64_MAX, &body.until))) {
         return false;
     }
-    struct buf text = {0};
+    SCOPED_SECRET_BUF text = {0};
     job_put_body(turn->store, &body, &text);
     signed_whole(turn, kind, text.data);
-    buf_wipe(&text);
     return true;
 }

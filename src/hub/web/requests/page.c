@@ -303,8 +303,8 @@ static void put_lines(const struct request_view *view, bool wants_notices)
 static void put_answers(const struct request_view *view)
 {
     struct html *html = view->html;
-    json_t *open = request_view_list_open_answers(view);
-    json_t *personal = request_view_pick_answers(view, false);
+    json_auto_t *open = request_view_list_open_answers(view);
+    json_auto_t *personal = request_view_pick_answers(view, false);
     struct markup link = request_is_open(view->summary.status.state)
                              ? request_format_amend_link(view->turn, html, view->summary.ticket,
                                                          MSG_AMEND_TITLE_WITH_PHONE)
@@ -321,8 +321,6 @@ static void put_answers(const struct request_view *view)
         html_write(html, "<div class=\"line asked\">%s%s</div>", answers, link);
     }
     page_put_recording(html, view->person);
-    json_decref(open);
-    json_decref(personal);
 }
 
 /* Whether the answers already say how urgent it is, as those of a staff note do. */
@@ -330,14 +328,13 @@ static bool has_urgency_answer(const struct request_view *view)
 {
     const struct request_kind *note =
         catalogue_find_jot(store_catalogue(view->html->store), view->summary.station);
-    json_t *filing = note != NULL ? request_view_read_filing(view) : NULL;
+    json_auto_t *filing = note != NULL ? request_view_read_filing(view) : NULL;
     const json_t *answers = json_object_get(filing, "fields");
     bool has = false;
     for (size_t i = 0; answers != NULL && i < note->fields_len; i++) {
         has = has || (field_is_only_urgency(note, &note->fields[i]) &&
                       json_object_get(answers, note->fields[i].id) != NULL);
     }
-    json_decref(filing);
     return has;
 }
 
@@ -502,7 +499,7 @@ enum counter_next requests_show_one(struct turn *turn)
         !member_matter(turn->store, &turn->member, ticket, &view.rights)) {
         return show_missing(turn, ticket);
     }
-    json_t *answer = counter_ask_desk(turn, "matter", ticket, "");
+    json_auto_t *answer = counter_ask_desk(turn, "matter", ticket, "");
     view.details = json_object_get(answer, "matter");
     struct job job;
     view.job = job_find_current(turn->store, ticket, turn->arena, &job) ? &job : NULL;
@@ -523,7 +520,6 @@ enum counter_next requests_show_one(struct turn *turn)
         put_page(&view);
         json_decref(view.person);
     }
-    json_decref(answer);
     request_rows_record(turn, &view.reader, arena_printf(turn->arena, "matter/%s", ticket));
     if (!is_move) {
         request_record_additions(&view);

@@ -1,5 +1,6 @@
 /* The card that says which outside readers may get a request's personal part, and with which staff
  * note a resident's answer. */
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/privacy.h"
 #include "core/staff/member.h"
@@ -92,7 +93,7 @@ void request_put_readers(const struct request_view *view)
 
 bool request_sign_consent(struct turn *turn, const char *reader, const char *result)
 {
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     enum consent_answer answer = consent_answer_parse(result);
     if (answer == CONSENT_NOT_ASKED) {
         return false;
@@ -103,6 +104,5 @@ bool request_sign_consent(struct turn *turn, const char *reader, const char *res
     put_int(&body, "number", answer == CONSENT_AGREED);
     buf_putc(&body, '}');
     signed_whole(turn, OP_CONSENT, body.data);
-    buf_fini(&body);
     return true;
 }

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/domain/request_sql.h"
@@ -205,7 +206,7 @@ void regroup_put_form(const struct request_view *view, enum op_kind kind)
 
 void regroup_sign(struct turn *turn, enum op_kind kind, const char *choice)
 {
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     size_t len = strcspn(choice, " ");
     char into[TICKET_SIZE];
     buf_printf(&body, "{\"ticket\":\"%s\"", turn->job->ticket);
@@ -229,7 +230,6 @@ void regroup_sign(struct turn *turn, enum op_kind kind, const char *choice)
     }
     buf_putc(&body, '}');
     signed_whole(turn, kind, body.data);
-    buf_fini(&body);
 }
 
 /* ---- the card ---- */

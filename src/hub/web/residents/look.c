@@ -3,6 +3,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/stead.h"
 #include "core/store/ops/submit.h"
@@ -31,12 +32,10 @@ enum counter_next resident_record_look(struct resident_page *page)
     struct counter_job *job = turn->job;
     const char *word = op_kind_word(OP_CARE_LOOK);
     char origin[KIOSK_ID_SIZE] = COUNTER_ASKS_AS;
-    json_t *body = care_body(&page->resident.care);
+    json_auto_t *body = care_body(&page->resident.care);
     json_object_set_new(body, "by", json_string(turn->member.id));
-    char *json = json_dumps(body, JSON_COMPACT);
+    SCOPED_FREE char *json = json_dumps(body, JSON_COMPACT);
     buf_puts(&job->said, json);
-    free(json);
-    json_decref(body);
     stead_make_ids(turn->store, turn->counter->env, OP_CARE_LOOK,
                    arena_printf(turn->arena, "yizhan care ops 1 %s %s %s %s", turn->cookie,
                                 text_number(turn->arena, page->resident.call.now), word,

@@ -209,10 +209,9 @@ void results_put_row(const struct results_page *page, enum record_kind kind,
     } else if (kind == RECORD_LOAN) {
         put_loan(page, hit->id);
     } else {
-        json_t *answer = counter_ask_desk(page->turn, "guest", hit->id, "");
+        json_auto_t *answer = counter_ask_desk(page->turn, "guest", hit->id, "");
         (kind == RECORD_REQUEST ? put_request : put_booking)(page, hit->id,
                                                              json_object_get(answer, "guest"));
-        json_decref(answer);
     }
     if (hit->is_personal) {
         note_shown(page, hit->id);

@@ -1,6 +1,7 @@
 /* Takes the wizard's forms. Their fields are in the drafts by now. */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "hub/form/form.h"
 #include "hub/web/setup/rows.h"
@@ -15,10 +16,9 @@ struct order_job {
 
 static void destroy_order(struct job_addition *addition)
 {
-    struct order_job *order_job = (struct order_job *)addition;
+    SCOPED_FREE struct order_job *order_job = (struct order_job *)addition;
     json_decref(order_job->order.facts);
     arena_fini(&order_job->arena);
-    free(order_job);
 }
 
 /* The station is stored, so the next one begins with empty steps. */

@@ -129,7 +129,7 @@ static const char *put_kind(const struct listing *listing, enum content_kind kin
 {
     const struct wording *wording = &listing->wording;
     const char *word = content_kind_word(kind), *names = "";
-    json_t *all = (unnamed_kinds >> kind & 1U) == 0 ? copy_list(wording->copy, word) : NULL;
+    json_auto_t *all = (unnamed_kinds >> kind & 1U) == 0 ? copy_list(wording->copy, word) : NULL;
     for (size_t i = 0; i < json_array_size(all); i++) {
         const json_t *now = json_array_get(all, i);
         const json_t *was = copy_object(listing->before, word, json_word(now, "id"));
@@ -139,7 +139,6 @@ static const char *put_kind(const struct listing *listing, enum content_kind kin
             put_object(listing, word, was, now);
         }
     }
-    json_decref(all);
     return names;
 }
 

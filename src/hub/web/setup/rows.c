@@ -175,9 +175,8 @@ static void add_part(const struct wizard *wizard, struct setup_rows *rows,
     }
     (void)question_fields_read(wizard->fields, &row->questions);
     rows->has_mistake |= row->is_ticked && !was_shown;
-    json_t *trial = json_copy(second->objects);
+    json_auto_t *trial = json_copy(second->objects);
     rows->has_mistake |= row->is_ticked && !questions_fill(&row->questions, trial);
-    json_decref(trial);
 }
 
 static void add_parts(struct wizard *wizard, struct setup_rows *rows)
@@ -294,8 +293,6 @@ struct setup_order setup_rows_make_order(const struct wizard *wizard, const stru
 
 const char *setup_rows_find_home(const json_t *content)
 {
-    json_t *menus = copy_list(content, "menu");
-    const char *id = json_word(json_array_get(menus, 0), "id");
-    json_decref(menus);
-    return id;
+    json_auto_t *menus = copy_list(content, "menu");
+    return json_word(json_array_get(menus, 0), "id");
 }

@@ -2,6 +2,7 @@
  * release follow such a change, and the studio's history can take it back. */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/content/catalogue/during.h"
@@ -314,11 +315,10 @@ static json_t *make_edits(const struct move *move)
                  arena_printf(turn->arena, "%s %s", old_id,
                               timetable_make_version(turn->arena, &move->wanted)),
                  id);
-    json_t *change = make_change(move, id);
+    json_auto_t *change = make_change(move, id);
     if (change != NULL) {
         edit_append(edits, &(struct edit){{"change", id, "", ""}, NULL, change});
     }
-    json_decref(change);
     json_decref(changes);
     json_decref(copy);
     return edits;
@@ -327,13 +327,11 @@ static json_t *make_edits(const struct move *move)
 static void publish(const struct move *move, const char *sheet)
 {
     struct turn *turn = move->turn;
-    json_t *body = json_pack("{s:s, s:s, s:o, s:b}", "by", turn->member.id, "station",
-                             move->station, "edits", make_edits(move), "keeps_draft", 1);
-    char *text = json_dumps(body, JSON_COMPACT);
+    json_auto_t *body = json_pack("{s:s, s:s, s:o, s:b}", "by", turn->member.id, "station",
+                                  move->station, "edits", make_edits(move), "keeps_draft", 1);
+    SCOPED_FREE char *text = json_dumps(body, JSON_COMPACT);
     signed_whole(turn, OP_EDIT, text);
     counter_return_to_session(turn, sheet);
-    free(text);
-    json_decref(body);
 }
 
 enum counter_next timetable_take_move(struct turn *turn)

@@ -80,7 +80,7 @@ enum counter_next today_show(struct turn *turn)
         return phone_show_today(turn, today_put_sessions);
     }
     struct html html;
-    json_t *overview = counter_ask_desk(turn, "overview", "", "");
+    json_auto_t *overview = counter_ask_desk(turn, "overview", "", "");
     const char *station = turn_station(turn);
     unsigned uses = usage_find(store_catalogue(turn->store), station);
     turn->overview = overview;
@@ -110,6 +110,5 @@ enum counter_next today_show(struct turn *turn)
         today_put_things(&html, station, uses);
     }
     html_write(&html, "</div></div>\n");
-    json_decref(overview);
     return frame_end(turn, &html);
 }

@@ -1,5 +1,6 @@
 /* Finding the updates means reading all editions, so other pages use a cached summary. */
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/i18n/msg/setup.h"
@@ -23,7 +24,7 @@ static json_t *summarise(const struct updates *updates)
     json_int_t waiting[2] = {0};
     for (const struct installed_copy *one = updates->bases.all; one != NULL; one = one->next) {
         const struct update *update = updates_find(updates, one->update);
-        json_t *mark =
+        json_auto_t *mark =
             update == NULL || update->is_declined
                 ? json_object()
                 : json_pack("{s:s, s:[s, s]}", "href",
@@ -36,7 +37,6 @@ static json_t *summarise(const struct updates *updates)
         if (json_object_size(mark) > 0) {
             json_object_set(marks, arena_printf(arena, "%s/%s", one->kind, one->id), mark);
         }
-        json_decref(mark);
     }
     for (const struct update *one = updates->all; one != NULL; one = one->next) {
         waiting[one->is_shared] += !one->is_declined && one->behind == NULL;
@@ -53,18 +53,16 @@ static json_t *summarise(const struct updates *updates)
 static json_t *make_marks(const struct turn *turn, const char *station,
                           const struct content_row *rows, size_t n)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct editions editions;
     struct updates updates = {0};
-    json_t *content = copy_of_rows(rows, n);
+    json_auto_t *content = copy_of_rows(rows, n);
     bool is_read = shipped_begin_editions(turn->counter->shipped, turn->store, turn->lang, &arena,
                                           &editions) == OK &&
                    updates_list(&editions, station, content, turn->lang, &updates) == OK;
     json_t *marks = is_read ? summarise(&updates) : json_object();
     updates_fini(&updates);
     shipped_end_editions(turn->counter->shipped, &editions);
-    json_decref(content);
-    arena_fini(&arena);
     return marks;
 }
 

@@ -1,6 +1,7 @@
 #include <stdlib.h>
 
 #include "base/hash.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/editor.h"
 #include "core/i18n/msg/setup.h"
@@ -46,7 +47,7 @@ static enum counter_next run(struct turn *turn, updating_handler *handle)
         return next;
     }
     const struct sitting *sitting = updating.place.sitting;
-    json_t *content = json_copy((json_t *)objects_content(sitting->studio));
+    json_auto_t *content = json_copy((json_t *)objects_content(sitting->studio));
     updating.may_edit_shared = publication_may(turn->store, &turn->member, "");
     updating.stations = (int64_t)store_catalogue(turn->store)->stations_len;
     if (shipped_begin_editions(turn->counter->shipped, turn->store, turn->lang, turn->arena,
@@ -59,7 +60,6 @@ static enum counter_next run(struct turn *turn, updating_handler *handle)
     }
     updates_fini(&updating.updates);
     shipped_end_editions(turn->counter->shipped, &updating.editions);
-    json_decref(content);
     return next;
 }
 
@@ -153,11 +153,10 @@ static const char *make_stamp(const struct updates *updates)
     for (const struct update_object *one = updates->objects; one != NULL; one = one->next) {
         const struct update_change *change = one->step != 0 ? one->changes : NULL;
         for (; change != NULL; change = change->next) {
-            json_t *seen = json_pack("[s, O?, O?]", change->thing.id, change->own, change->shipped);
-            char *text = json_dumps(seen, JSON_COMPACT | JSON_SORT_KEYS);
+            json_auto_t *seen =
+                json_pack("[s, O?, O?]", change->thing.id, change->own, change->shipped);
+            SCOPED_FREE char *text = json_dumps(seen, JSON_COMPACT | JSON_SORT_KEYS);
             hash = hash_part(hash, text);
-            free(text);
-            json_decref(seen);
         }
     }
     return arena_printf(updates->wording.arena, "%08x", (unsigned)(hash >> 32));

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
 #include "core/i18n/msg/care.h"
@@ -33,10 +34,9 @@ static struct op_id id_of_report(struct op_id id)
 
 static void put_json(json_t *json, struct buf *out)
 {
-    char *text = json_dumps(json, JSON_COMPACT);
+    SCOPED_FREE char *text = json_dumps(json, JSON_COMPACT);
     buf_puts(out, text);
     keys_wipe(text, out->len);
-    free(text);
     json_decref(json);
 }
 
@@ -135,7 +135,7 @@ static void store_ops(struct counter_job *job, struct store *store)
     const struct counter *counter = job->counter;
     struct op_id report = id_of_report(job->op);
     struct envelope envelope;
-    unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = NULL;
     if (job->heard.len > 0) {
         job->status = desk_submit(store, counter->env, job->kind, &job->op, job->heard.data, NULL,
                                   &job->verdict);
@@ -151,7 +151,6 @@ static void store_ops(struct counter_job *job, struct store *store)
                                   &envelope, &job->verdict);
         job->form |= job->status == OK && job->verdict.code == VERDICT_ACCEPTED ? REPORT_IS_IN : 0;
     }
-    free(box);
 }
 
 static const char *choose_outcome_query(const struct counter_job *job, uint64_t state)

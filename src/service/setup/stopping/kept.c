@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/offer.h"
@@ -127,21 +128,19 @@ enum stage { STAGE_OBJECTS, STAGE_PARTS, STAGE_TILES };
 
 static void restore(json_t *content, const char *station, enum stage stage)
 {
-    json_t *records = copy_list(content, content_kind_word(CONTENT_ORIGIN));
+    json_auto_t *records = copy_list(content, content_kind_word(CONTENT_ORIGIN));
     for (size_t r = 0; r < json_array_size(records); r++) {
         const json_t *texts = json_object_get(json_array_get(records, r), "kept");
         for (size_t i = 0; i < json_array_size(texts); i++) {
-            json_t *piece = read_piece(json_array_get(texts, i));
+            json_auto_t *piece = read_piece(json_array_get(texts, i));
             if (piece != NULL && is_whole(piece) && stage == STAGE_OBJECTS) {
                 restore_object(content, station, piece);
             } else if (!is_whole(piece) &&
                        stage == (has_tiles(json_word(piece, "of")) ? STAGE_TILES : STAGE_PARTS)) {
                 restore_part(content, piece);
             }
-            json_decref(piece);
         }
     }
-    json_decref(records);
 }
 
 void kept_restore(json_t *content, const char *station)
@@ -284,11 +283,10 @@ static void prune_record(const struct keeping *keeping, const json_t *record, js
     const json_t *texts = json_object_get(record, "kept");
     json_t *staying = json_array();
     for (size_t i = 0; i < json_array_size(texts); i++) {
-        json_t *stored = read_piece(json_array_get(texts, i));
+        json_auto_t *stored = read_piece(json_array_get(texts, i));
         if (stored == NULL || claim(stored, pieces, after)) {
             json_array_append(staying, json_array_get(texts, i));
         }
-        json_decref(stored);
     }
     origin_set(after, keeping->station, json_word(record, "programme"), "kept", staying);
 }
@@ -306,19 +304,18 @@ static void store_piece(const struct keeping *keeping, const json_t *records, co
             programme = json_word(record, "programme");
         }
     }
-    char *text = json_dumps(piece, JSON_COMPACT | JSON_SORT_KEYS);
+    SCOPED_FREE char *text = json_dumps(piece, JSON_COMPACT | JSON_SORT_KEYS);
     json_t *texts = json_array();
     json_array_extend(texts,
                       json_object_get(origin_find(after, keeping->station, programme), "kept"));
     json_array_append_new(texts, json_string(text));
     origin_set(after, keeping->station, programme, "kept", texts);
-    free(text);
 }
 
 void kept_store(const struct keeping *keeping, json_t *after)
 {
-    json_t *pieces = find_pieces(keeping, after);
-    json_t *records = copy_list(after, content_kind_word(CONTENT_ORIGIN));
+    json_auto_t *pieces = find_pieces(keeping, after);
+    json_auto_t *records = copy_list(after, content_kind_word(CONTENT_ORIGIN));
     for (size_t i = 0; i < json_array_size(records); i++) {
         if (json_object_get(json_array_get(records, i), "kept") != NULL) {
             prune_record(keeping, json_array_get(records, i), pieces, after);
@@ -327,6 +324,4 @@ void kept_store(const struct keeping *keeping, json_t *after)
     for (size_t i = 0; i < json_array_size(pieces); i++) {
         store_piece(keeping, records, json_array_get(pieces, i), after);
     }
-    json_decref(records);
-    json_decref(pieces);
 }

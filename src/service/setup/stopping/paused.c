@@ -47,7 +47,7 @@ const char *paused_find_hindered(struct store *store, const struct installer *no
         const struct publication_row *row = &rows.all[r];
         bool will_end = row->state == PUBLICATION_IN_FORCE && row->ends_at != 0 &&
                         str_equal(row->station, now->station);
-        json_t *edits = will_end ? overlap_drop_overtaken(row, rows) : NULL;
+        json_auto_t *edits = will_end ? overlap_drop_overtaken(row, rows) : NULL;
         for (size_t i = 0; found == NULL && i < json_array_size(edits); i++) {
             struct edit edit = edit_at(edits, i);
             const json_t *record = copy_holder(now->content, &edit.thing);
@@ -59,7 +59,6 @@ const char *paused_find_hindered(struct store *store, const struct installer *no
                 found = arena_strdup(now->examples->arena, key);
             }
         }
-        json_decref(edits);
     }
     publication_rows_fini(&rows);
     return found;

@@ -1,5 +1,6 @@
 #include "service/setup/stopping/resettle.h"
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "features/publishing/completion.h"
 #include "features/publishing/kept_follow.h"
@@ -64,7 +65,7 @@ static json_t *remove_unused(const struct installer *ended)
                            json_object_get(record, "stopped"));
         }
     }
-    json_t *edits =
+    json_auto_t *edits =
         changed != NULL ? edits_between(ended->examples->features, ended->content, changed) : NULL;
     bool removes = false;
     for (size_t i = 0; i < json_array_size(edits); i++) {
@@ -72,7 +73,6 @@ static json_t *remove_unused(const struct installer *ended)
         removes = removes || thing_kind(&thing) != CONTENT_ORIGIN;
     }
     json_t *result = json_copy(removes ? changed : (json_t *)ended->content);
-    json_decref(edits);
     json_decref(changed);
     json_decref(records);
     return result;
@@ -115,7 +115,7 @@ static json_t *settle_checked(struct examples *examples, const char *station, co
 {
     struct store *store = examples->store;
     struct installer ended;
-    json_t *before = json_copy((json_t *)content);
+    json_auto_t *before = json_copy((json_t *)content);
     installer_begin(&ended, examples, station, content);
     json_t *settled = resettle_content(&ended, undoing, is_taken_back);
 
@@ -137,40 +137,34 @@ static json_t *settle_checked(struct examples *examples, const char *station, co
     }
     publication_rows_fini(&others);
     json_decref(row.edits);
-    json_decref(before);
     return settled;
 }
 
 json_t *resettle_station(struct store *store, const char *station, const json_t *content,
                          const json_t *undoing, bool is_taken_back, day_number today)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct examples examples;
-    json_t *settled = examples_read(store, today, LANG_ZH, &arena, &examples) == OK
-                          ? settle_checked(&examples, station, content, undoing, is_taken_back)
-                          : NULL;
-    arena_fini(&arena);
-    return settled;
+    return examples_read(store, today, LANG_ZH, &arena, &examples) == OK
+               ? settle_checked(&examples, station, content, undoing, is_taken_back)
+               : NULL;
 }
 
 static void run_due(struct store *store, const struct due_row *due, instant now)
 {
-    json_t *request = completion_take_request(store, due->key);
+    json_auto_t *request = completion_take_request(store, due->key);
     if (request == NULL) {
         return;
     }
     const char *station = json_word(request, "station");
-    json_t *content = publication_read_content(store, station);
+    json_auto_t *content = publication_read_content(store, station);
     const json_t *undoing = json_object_get(request, "undoing");
-    json_t *settled = resettle_station(store, station, content, undoing,
-                                       json_is_true(json_object_get(request, "is_taken_back")),
-                                       day_of_instant(now));
+    json_auto_t *settled = resettle_station(store, station, content, undoing,
+                                            json_is_true(json_object_get(request, "is_taken_back")),
+                                            day_of_instant(now));
     if (settled != NULL && (json_array_size(undoing) > 0 || !json_equal(content, settled))) {
         completion_submit(store, due, station, content, settled, now);
     }
-    json_decref(settled);
-    json_decref(content);
-    json_decref(request);
 }
 
 static const struct due_kind due[] = {{DUE_COMPLETION, run_due, due_run_by}, {0}};

@@ -265,7 +265,7 @@ static struct addition make_change(const struct installer *now, struct installed
     struct change change = {.before = now->content, .earlier = earlier, .key = key, .by = by};
     const struct installed *row = installed_find(change.earlier, key);
     const struct programme *programme = examples_find_programme(now->examples, key);
-    json_t *restored = json_copy((json_t *)now->content);
+    json_auto_t *restored = json_copy((json_t *)now->content);
     kept_restore(restored, now->station);
     installer_begin(&change.full, now->examples, now->station, restored);
     struct addition result;
@@ -278,10 +278,8 @@ static struct addition make_change(const struct installer *now, struct installed
     if (by == NULL && row != NULL) {
         accept_shared(now, row, result.content);
     }
-    json_t *grown = find_grown(restored, result.content);
+    json_auto_t *grown = find_grown(restored, result.content);
     settle(&change, grown, &result);
-    json_decref(grown);
-    json_decref(restored);
     return result;
 }
 

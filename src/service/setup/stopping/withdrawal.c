@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/groups.h"
@@ -26,10 +27,8 @@ static bool has_named(const struct installer *full, const json_t *content, const
     if (example == NULL || strchr(name, '/') != NULL) {
         return example != NULL && json_object_get(content, name_example(full, example)) != NULL;
     }
-    json_t *all = copy_list(content, content_kind_word(example->section->kind));
-    bool has = json_array_size(all) > 0;
-    json_decref(all);
-    return has;
+    json_auto_t *all = copy_list(content, content_kind_word(example->section->kind));
+    return json_array_size(all) > 0;
 }
 
 static bool has_lost_company(const struct installer *full, const struct node *node,
@@ -186,7 +185,7 @@ static bool is_event(const json_t *content, const char *id)
 static void release(struct round *round, const struct content_problem *first, const char *name)
 {
     const json_t *was = json_object_get(round->after, name);
-    json_t *now = json_deep_copy(was);
+    json_auto_t *now = json_deep_copy(was);
     const char *needed = NULL;
     for (size_t i = 0; i < round->problems.errors; i++) {
         const struct content_problem *error = &round->problems.all[i];
@@ -217,14 +216,13 @@ static void release(struct round *round, const struct content_problem *first, co
                                    round->dependencies};
         round->dependencies = one;
     }
-    json_decref(now);
 }
 
 static void release_all(struct round *round, const json_t *before)
 {
     const struct examples *examples = round->full->examples;
     json_t *edits = edits_between(examples->features, before, round->after), *done = json_object();
-    struct arena scratch = {0};
+    SCOPED_ARENA scratch = {0};
     round->problems =
         edits_check(examples->features, round->after, edits, examples->today, LANG_EN, &scratch);
     round->dependencies = NULL;
@@ -238,7 +236,6 @@ static void release_all(struct round *round, const json_t *before)
             release(round, error, name);
         }
     }
-    arena_fini(&scratch);
     json_decref(done);
     json_decref(edits);
 }
@@ -274,9 +271,8 @@ static json_t *list_offers(const struct installer *full, const json_t *content)
         }
     }
     for (size_t i = 0; offer_group_at(features, i) != NULL; i++) {
-        json_t *group = offer_list(features, offered, offer_group_at(features, i));
+        json_auto_t *group = offer_list(features, offered, offer_group_at(features, i));
         json_array_extend(offers, group);
-        json_decref(group);
     }
     json_decref(offered);
     return offers;

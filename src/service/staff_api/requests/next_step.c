@@ -2,6 +2,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/msg/neighbours.h"
@@ -63,7 +64,7 @@ static json_t *find_list_step(struct ledger_call *call, const char *ticket, cons
 
 json_t *next_step_find(const struct ledger_asker *asker, const char *ticket)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     json_t *step = NULL;
     struct query *row =
         db_query(store_db(asker->store),
@@ -81,6 +82,5 @@ json_t *next_step_find(const struct ledger_asker *asker, const char *ticket)
         step = step != NULL ? step : find_list_step(&call, ticket, query_text(row, 0));
     }
     query_end(row);
-    arena_fini(&arena);
     return step;
 }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/text.h"
@@ -64,7 +65,7 @@ struct worked {
 static size_t list_worked(const struct request_reader *reader, struct query *row,
                           struct worked **out)
 {
-    struct buf all = {0};
+    SCOPED_BUF all = {0};
     struct worked one = {.lead = ""};
     while (query_next(row)) {
         bool is_new = !str_equal(one.lead, query_text(row, AT_LEAD));
@@ -87,7 +88,6 @@ static size_t list_worked(const struct request_reader *reader, struct query *row
     if (all.data != NULL) {
         memcpy(*out, all.data, all.len);
     }
-    buf_fini(&all);
     return n;
 }
 
@@ -136,7 +136,7 @@ static bool is_about(struct db *db, const struct counted_rating *rating, const c
 static int64_t count_unhappy(struct store *store, const char *worker, instant from, instant until)
 {
     const struct catalogue *catalogue = store_catalogue(store);
-    struct buf listed = {0};
+    SCOPED_BUF listed = {0};
     size_t n = 0;
     for (size_t i = 0; catalogue != NULL && i < catalogue->stations_len; i++) {
         count_list_ratings(store, catalogue->stations[i].id, from, until, &listed);
@@ -151,7 +151,6 @@ static int64_t count_unhappy(struct store *store, const char *worker, instant fr
             all[n++] = all[i];
         }
     }
-    buf_fini(&listed);
     return (int64_t)n;
 }
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/staff/member.h"
@@ -142,7 +143,7 @@ static const char *find_passing_kinds(const struct search *search, const char *i
     }
     const struct catalogue *catalogue = search->catalogue;
     const struct request_kind *wanted = catalogue_find_request(catalogue, id);
-    struct buf ids = {0};
+    SCOPED_BUF ids = {0};
     buf_putc(&ids, ' ');
     for (size_t i = 0; catalogue != NULL && i < catalogue->requests_len; i++) {
         const struct request_kind *kind = &catalogue->requests[i];
@@ -151,9 +152,7 @@ static const char *find_passing_kinds(const struct search *search, const char *i
             buf_printf(&ids, "%s ", kind->id);
         }
     }
-    const char *kept = arena_strdup(search->reader->arena, ids.data);
-    buf_fini(&ids);
-    return kept;
+    return arena_strdup(search->reader->arena, ids.data);
 }
 
 static struct search begin_search(const struct request_reader *reader,
@@ -306,7 +305,7 @@ static struct request_entries find_open(const struct search *search)
 static const char *list_unrated_kinds(const struct search *search)
 {
     const struct catalogue *catalogue = search->catalogue;
-    struct buf ids = {0};
+    SCOPED_BUF ids = {0};
     buf_putc(&ids, '[');
     for (size_t i = 0; catalogue != NULL && i < catalogue->requests_len; i++) {
         if (catalogue->requests[i].wording.is_unrated &&
@@ -316,9 +315,7 @@ static const char *list_unrated_kinds(const struct search *search)
         }
     }
     buf_putc(&ids, ']');
-    const char *kept = arena_strdup(search->reader->arena, ids.data);
-    buf_fini(&ids);
-    return kept;
+    return arena_strdup(search->reader->arena, ids.data);
 }
 #define IS_UNRATED(ids) "(r.role <> 'resident' OR r.kind IN(SELECT value FROM json_each(" ids ")))"
 

@@ -258,7 +258,7 @@ static const char *say_place(struct answers *answers, const struct field *field,
     if (!is_open || answers->is_corrected) {
         (void)find_personal(answers, field);
     }
-    json_t *personal = json_incref(answers->personal);
+    json_auto_t *personal = json_incref(answers->personal);
     if (personal == NULL && !is_open && field->class != FIELD_CLASS_PERSONAL &&
         reader->place_keys != NULL && has_box) {
         personal = envelope_open(reader->store, reader->place_keys, answers->op, NULL);
@@ -271,10 +271,8 @@ static const char *say_place(struct answers *answers, const struct field *field,
         detail = PLACE_SHOWS_ALL;
     }
     bool may_see = out->is_place_typed || (answers->personal != NULL && !is_open);
-    const char *text =
-        answers_say_place(&answers->words, field, answers->open, may_see ? personal : NULL, detail);
-    json_decref(personal);
-    return text;
+    return answers_say_place(&answers->words, field, answers->open, may_see ? personal : NULL,
+                             detail);
 }
 
 /* ---- reading a request's summary from the database ---- */
@@ -322,7 +320,7 @@ static const char *read_review_note(const struct answers *answers, struct query 
                                     struct request_summary *summary)
 {
     const struct request_reader *reader = answers->reader;
-    json_t *person = json_incref(answers->personal);
+    json_auto_t *person = json_incref(answers->personal);
     if (person == NULL && reader->keys != NULL && !query_is_null(row, AT_BOX)) {
         size_t len = 0;
         const unsigned char *box = query_blob(row, AT_BOX, &len);
@@ -332,7 +330,6 @@ static const char *read_review_note(const struct answers *answers, struct query 
         arena_strdup(reader->arena, row_text(json_object_get(person, "fields"), ADDITION_FIELD));
     summary->has_spoken_crisis =
         request_is_open(summary->status.state) && crisis_form_find_in_draft(person) != CRISIS_NONE;
-    json_decref(person);
     return note;
 }
 
@@ -343,10 +340,8 @@ static const char *read_hand_over_note(const struct request_reader *reader, cons
         "SELECT n.op FROM request_note n WHERE n.ticket = ?1 AND n.turn = (SELECT max(e.turn)"
         " FROM ticket_event e WHERE e.ticket = ?1 AND e.kind = 'transfer') LIMIT 1",
         "s", ticket);
-    json_t *opened = op != 0 ? request_reader_open(reader, ticket, op) : NULL;
-    const char *note = arena_strdup(reader->arena, row_text(opened, "note"));
-    json_decref(opened);
-    return note;
+    json_auto_t *opened = op != 0 ? request_reader_open(reader, ticket, op) : NULL;
+    return arena_strdup(reader->arena, row_text(opened, "note"));
 }
 
 /* Returns a phrase saying which staff members the request is waiting for: those assigned to its

@@ -86,12 +86,11 @@ static void read_note(const struct reading *reading, struct query *row, const ch
         step->note_state = NOTE_ERASED;
         return;
     }
-    json_t *opened = reading->may_open || is_author
-                         ? request_reader_open(reader, reading->ticket, query_int(row, AT_OP))
-                         : NULL;
+    json_auto_t *opened = reading->may_open || is_author
+                              ? request_reader_open(reader, reading->ticket, query_int(row, AT_OP))
+                              : NULL;
     step->note_state = opened != NULL ? NOTE_SHOWN : NOTE_HIDDEN;
     step->note = arena_strdup(reader->arena, row_text(opened, "note"));
-    json_decref(opened);
 }
 
 static struct request_words read_words(const struct reading *reading, struct query *row)
@@ -148,7 +147,7 @@ static void read_job(const struct reading *reading, int64_t op, struct request_s
 static struct request_step read_step(const struct reading *reading, struct query *row)
 {
     const struct request_reader *reader = reading->reader;
-    json_t *body = json_loads(query_text(row, AT_BODY), 0, NULL);
+    json_auto_t *body = json_loads(query_text(row, AT_BODY), 0, NULL);
     bool is_own = str_equal(row_text(body, "ticket"), reading->ticket); /* not a duplicate's */
     struct request_step step = {.at = query_int(row, AT_TIME),
                                 .kind = find_kind(reading, row, body),
@@ -184,7 +183,6 @@ static struct request_step read_step(const struct reading *reading, struct query
     if (query_int(row, AT_HAS_NOTE) != 0) {
         read_note(reading, row, row_text(body, "by"), &step);
     }
-    json_decref(body);
     return step;
 }
 

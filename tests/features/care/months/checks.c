@@ -1,6 +1,7 @@
 /* Compares the staff's pages, the messages and the figures with the model. */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/pages/ledger.h"
 #include "features/care/months/run.h"
@@ -36,17 +37,13 @@ static struct ledger_asker ask_as(const struct view *view)
 static struct ledger_page read_today(const struct view *view, int station)
 {
     struct ledger_asker asker = ask_as(view);
-    struct buf out = {0};
+    SCOPED_BUF out = {0};
     buf_puts(&out, "{\"matters\":null");
     ledger_put_reminders(&asker, station_ids[station], &out);
     buf_putc(&out, '}');
-    json_t *answer = json_loads(out.data, 0, NULL);
+    json_auto_t *answer = json_loads(out.data, 0, NULL);
     CHECK(json_is_object(json_object_get(answer, "reminders")));
-    struct ledger_page page =
-        ledger_page_take(json_object_get(answer, "reminders"), &view->run->arena);
-    json_decref(answer);
-    buf_fini(&out);
-    return page;
+    return ledger_page_take(json_object_get(answer, "reminders"), &view->run->arena);
 }
 
 static struct ledger_page read_list(const struct view *view)

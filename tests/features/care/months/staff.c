@@ -1,4 +1,5 @@
 /* Changes of post, and hand-overs. */
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/member.h"
 #include "features/care/months/run.h"
@@ -9,7 +10,7 @@ static void submit_post(struct run *run, int who, struct post post, bool narrows
 {
     static const enum member_role roles[] = {MEMBER_GREETER, MEMBER_OFFICER, MEMBER_HEAD};
     struct member *member = &run->clerks[who].member;
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     struct verdict verdict;
     const char *grids = "";
     for (int grid = 0; grid < GRIDS; grid++) {
@@ -22,7 +23,7 @@ static void submit_post(struct run *run, int who, struct post post, bool narrows
           str_copy(member->station, sizeof member->station,
                    post.station == EVERYWHERE ? "" : station_ids[post.station]));
     member_put_body(member, &body);
-    json_t *fields = json_loads(body.data, 0, NULL);
+    json_auto_t *fields = json_loads(body.data, 0, NULL);
     if (!narrows) {
         json_object_del(fields, "narrows");
     }
@@ -31,8 +32,6 @@ static void submit_post(struct run *run, int who, struct post post, bool narrows
     struct apply_context context = {.arrived_at = now_of(run), .by_staff = true};
     CHECK_INT(store_submit(hub_of(run), OP_MEMBER, text, NULL, &context, NULL, &verdict), OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
-    json_decref(fields);
-    buf_fini(&body);
 }
 
 void staff_hire(struct run *run, struct post post)

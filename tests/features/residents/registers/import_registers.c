@@ -6,6 +6,7 @@
 #include <jansson.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "core/crypto/env_real.h"
 #include "core/pages/ledger.h"
 #include "core/spreadsheet/spreadsheet.h"
@@ -34,13 +35,12 @@ static void print_stored(const struct import_request *request, struct arena *are
     struct people people =
         people_list(request->store, &(struct people_filter){.station = "demo"}, arena);
     for (const struct person *one = people.all; one < people.all + people.n; one++) {
-        json_t *sealed = ledger_open(&call, one->op);
+        json_auto_t *sealed = ledger_open(&call, one->op);
         must(sealed != NULL ? OK : ERR_NOT_FOUND, "a resident's envelope");
         struct person_details is = person_details_take(sealed, arena);
         printf("stored\t%s|%s %d %s %s|%s|%s|%s|%s|%s|%s\n", is.name, one->estate, one->building,
                or_dash(is.unit), or_dash(is.room), is.phone, is.born, is.sex, is.classes,
                is.contact, is.contact_phone);
-        json_decref(sealed);
     }
     if (db_int(request->store->db, 0, "SELECT count(*) FROM building", "") != 0) {
         printf("stored\ta building\n");
@@ -77,7 +77,7 @@ int main(int argc, char **argv)
     struct hub_keys keys;
     struct store *store = NULL;
     struct hub *hub = NULL;
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     char why[256] = "import_registers DB FILE…";
     must(argc > 1 ? env_real_init(&env) : ERR_PARSE, why);
     must(store_open(
@@ -103,6 +103,5 @@ int main(int argc, char **argv)
     store_rollback(store);
     hub_close(hub);
     store_close(store);
-    arena_fini(&arena);
     return EXIT_SUCCESS;
 }

@@ -1,4 +1,5 @@
 /* Figures that must neither flatter nor change afterwards. */
+#include "base/scope.h"
 #include "core/migrations/migrations.h"
 #include "core/store/journal/journal.h"
 #include "core/store/ops/submit.h"
@@ -59,7 +60,7 @@ static void publish(struct world *world, int revision, const char *rows)
 {
     struct apply_context context = {.arrived_at = world->clock.wall, .by_staff = true};
     struct verdict verdict;
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     buf_printf(
         &body,
         "{\"revision\":%d,\"objects\":[[\"station\",\"demo\",{\"id\":\"demo\",\"name\":\"S\","
@@ -68,7 +69,6 @@ static void publish(struct world *world, int revision, const char *rows)
     CHECK_INT(store_submit(world->hub.store, OP_PUBLISH, body.data, NULL, &context, NULL, &verdict),
               OK);
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
-    buf_fini(&body);
 }
 
 static void begin(struct scene *scene)

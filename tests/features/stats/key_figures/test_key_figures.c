@@ -1,5 +1,6 @@
 /* Through weeks of a station's life, with its late entries, corrections, imports and walls, the
  * kept key figures must always equal the content's figures, counted anew. */
+#include "base/scope.h"
 #include "features/stats/key_figures/summary.h"
 #include "support/check.h"
 #include "system/recount/life.h"
@@ -71,7 +72,7 @@ static void compare_all(struct life *life, struct key_cache *cache, int64_t *see
 {
     static const char *const periods[] = {"2026-09", "2026-10", "2026-11", "2026-12",
                                           "2026-q4", "2026",    "2025"};
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct key_station station =
         key_station_begin(life_hub(life)->store, LIFE_STATION, life_now(life), &arena);
     for (size_t i = 0; i < sizeof periods / sizeof periods[0]; i++) {
@@ -80,7 +81,6 @@ static void compare_all(struct life *life, struct key_cache *cache, int64_t *see
         compare(&station, months, key_cache_read(cache, &station, months, &arena), seen, &arena);
         compare_totals(cache, &station, months, &arena);
     }
-    arena_fini(&arena);
 }
 
 int main(void)

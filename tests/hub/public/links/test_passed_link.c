@@ -1,4 +1,5 @@
 /* Links as they arrive after people and chat apps have passed them on. */
+#include "base/scope.h"
 #include "hub/route/passed_link.h"
 #include "support/check.h"
 
@@ -53,9 +54,8 @@ static void test_parameters(struct arena *arena)
 
 int main(void)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     test_paths(&arena);
     test_parameters(&arena);
-    arena_fini(&arena);
     return check_done();
 }

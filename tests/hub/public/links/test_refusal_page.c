@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/scope.h"
 #include "hub/client.h"
 #include "hub/http/http_sieve.h"
 #include "hub/public/frame/refusal.h"
@@ -68,7 +69,7 @@ static void test_pages(unsigned port)
 
 static void test_the_sieve_takes_pieces_of_any_size(void)
 {
-    struct buf form = {0};
+    SCOPED_BUF form = {0};
     buf_puts(&form, PART("before", "a\r\n") PART("photo", ""));
     for (int i = 0; i < SIEVE_PART_MAX; i++) {
         buf_puts(&form, "\r\r\n--edgx");
@@ -87,7 +88,6 @@ static void test_the_sieve_takes_pieces_of_any_size(void)
     http_sieve_feed(&sieve, form.data + 2, form.len - 2); /* It is no multipart form any more. */
     CHECK(sieve.is_overfull);
     http_sieve_fini(&sieve);
-    buf_fini(&form);
 }
 
 int main(void)

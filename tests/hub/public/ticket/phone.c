@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/env_real.h"
 #include "hub/route_table.h"
@@ -192,7 +193,7 @@ static void put_part(struct buf *body, const char *name, const char *data, size_
 void phone_upload(struct phone *phone, struct phone_form form, const char *fields,
                   const struct upload *files, size_t n)
 {
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     const char *all = arena_printf(&phone->arena, "%s%s", form.fields, fields);
     for (const struct route_value *one = split_values(&phone->arena, all); one != NULL;
          one = one->next) {
@@ -203,5 +204,4 @@ void phone_upload(struct phone *phone, struct phone_form form, const char *field
     }
     buf_puts(&body, "--edge--\r\n");
     phone_ask(phone, form.address, "multipart/form-data; boundary=edge", body.data, body.len);
-    buf_fini(&body);
 }

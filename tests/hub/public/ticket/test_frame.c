@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "hub/public/frame/limits.h"
 #include "hub/public/frame/posted.h"
 #include "support/check.h"
@@ -76,18 +77,16 @@ static void test_origins(void)
 
 static bool parses(const char *type, const char *body, size_t len)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct public_posted form;
-    bool is_parsed = public_posted_parse(type, body, len, &arena, &form);
-    arena_fini(&arena);
-    return is_parsed;
+    return public_posted_parse(type, body, len, &arena, &form);
 }
 
 static void test_forms(void)
 {
     static char large[PUBLIC_FORM_MAX + 2] = NONCE "&a=";
     static const char words[] = NONCE "&words=+a%0D%0Ab%00%FF+";
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct public_posted form;
     CHECK(public_posted_parse(PLAIN "; charset=UTF-8", words, strlen(words), &arena, &form));
     const char *text = public_posted_text(&form, "words", &arena);
@@ -102,7 +101,6 @@ static void test_forms(void)
     CHECK(parses(PLAIN, large, PUBLIC_FORM_MAX));
     large[PUBLIC_FORM_MAX] = 'x';
     CHECK(!parses(PLAIN, large, PUBLIC_FORM_MAX + 1));
-    arena_fini(&arena);
 }
 
 int main(void)

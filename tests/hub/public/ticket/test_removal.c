@@ -2,6 +2,7 @@
  * before it becomes an op. */
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/ticket.h"
 #include "core/i18n/msg/common.h"
@@ -38,7 +39,7 @@ static void begin(struct stage *stage)
 {
     static uint32_t dots[64 * 48];
     char badge[BADGE_CODE_SIZE];
-    struct buf jpeg = {0};
+    SCOPED_BUF jpeg = {0};
     struct test_hub *hub = &stage->home.world.hub;
     memset(stage, 0, sizeof *stage);
     start(&stage->home);
@@ -52,7 +53,6 @@ static void begin(struct stage *stage)
         phone_upload(&stage->phone, phone_find_form(&stage->phone, "value=\"visitor_photo\""), "",
                      &(struct upload){jpeg.data, jpeg.len}, 1);
     }
-    buf_fini(&jpeg);
     CHECK_INT(
         request_photos_list(stage->hub, stage->home.ticket, &stage->phone.arena, &stage->photos),
         2);

@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/ticket.h"
 #include "core/i18n/msg/bookings.h"
@@ -406,7 +407,7 @@ static void settle_with_photo(struct stage *stage, struct browser *browser, cons
     const char *const fields[] = {"token",  browser->token, "move", "done", "note",
                                   "mended", "photos_shown", shown,  "turn", shown};
     static const char part[] = "--edge\r\nContent-Disposition: form-data; name=\"%s\"\r\n\r\n%s%s";
-    struct buf form = {0};
+    SCOPED_BUF form = {0};
     for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i += 2) {
         buf_printf(&form, part, fields[i], fields[i + 1], "\r\n");
     }
@@ -417,7 +418,6 @@ static void settle_with_photo(struct stage *stage, struct browser *browser, cons
     ask(browser, arena_printf(&stage->phone.arena, "/photos/matter/%s", stage->ticket), form.data,
         NULL);
     browser->form_len = 0;
-    buf_fini(&form);
 }
 
 static void test_staff_choose_the_closing_photo(struct stage *stage)

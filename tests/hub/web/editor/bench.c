@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/diff/copy.h"
 #include "core/store/revision.h"
@@ -69,22 +70,19 @@ static const char *find_form(const struct browser *browser)
 
 const char *field(const struct browser *browser, const char *name)
 {
-    json_t *fields = filled_read(find_form(browser), &arena);
-    const char *value = arena_strdup(&arena, json_word(fields, name));
-    json_decref(fields);
-    return value;
+    json_auto_t *fields = filled_read(find_form(browser), &arena);
+    return arena_strdup(&arena, json_word(fields, name));
 }
 
 void send_times(struct browser *browser, const char *typed, int times)
 {
     const char *form = find_form(browser), *action = strstr(form, "/counter") + strlen("/counter");
-    json_t *fields = filled_read(form, &arena);
+    json_auto_t *fields = filled_read(form, &arena);
     filled_type(fields, typed, &arena);
     action = arena_strndup(&arena, action, strcspn(action, "\""));
     for (int n = 0; n < times; n++) {
         ask(browser, action, filled_encode(fields, &arena), NULL);
     }
-    json_decref(fields);
     arrive(browser);
 }
 
@@ -141,9 +139,8 @@ const char *link_to(const char *kind, const char *page, const char *name)
 void check_key(const char *kind, const char *name, const char *key, const char *expected)
 {
     const char *id = NULL;
-    json_t *object = published(kind, name, &id);
-    char *text = json_dumps(json_object_get(object, key), JSON_ENCODE_ANY | JSON_SORT_KEYS);
+    json_auto_t *object = published(kind, name, &id);
+    SCOPED_FREE char *text =
+        json_dumps(json_object_get(object, key), JSON_ENCODE_ANY | JSON_SORT_KEYS);
     CHECK_STR(text != NULL ? text : "none", expected);
-    free(text);
-    json_decref(object);
 }

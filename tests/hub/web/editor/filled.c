@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/buf.h"
+#include "base/scope.h"
 #include "base/str.h"
 
 static const char *unescape(const char *at, size_t len, struct arena *arena)
@@ -78,7 +79,7 @@ void filled_type(json_t *fields, const char *typed, struct arena *arena)
 
 const char *filled_encode(const json_t *fields, struct arena *arena)
 {
-    struct buf form = {0};
+    SCOPED_BUF form = {0};
     const char *name = NULL;
     json_t *value = NULL;
     json_object_foreach((json_t *)fields, name, value)
@@ -89,7 +90,5 @@ const char *filled_encode(const json_t *fields, struct arena *arena)
         }
         buf_putc(&form, '&');
     }
-    const char *text = arena_strdup(arena, form.data);
-    buf_fini(&form);
-    return text;
+    return arena_strdup(arena, form.data);
 }

@@ -34,8 +34,8 @@ static int32_t find_meaning(struct survey *survey, struct spot spot)
     struct meaning_key key = {survey->sheet.kind, spot.level.path, spot.level.shape->word,
                               spot.rule->key};
     const char *name = values_path(&survey->scratch, key.shape, key.key);
-    json_t *rows = json_pack("[[s, s, O]]", content_kind_word(key.kind),
-                             json_word(survey->sheet.seen, "id"), survey->sheet.seen);
+    json_auto_t *rows = json_pack("[[s, s, O]]", content_kind_word(key.kind),
+                                  json_word(survey->sheet.seen, "id"), survey->sheet.seen);
     struct catalogue *catalogue = arena_alloc(&survey->scratch, sizeof *catalogue);
     int32_t meaning = -1;
     if (catalogue_load_objects(mechanisms, rows, 1, &survey->scratch, catalogue) == OK) {
@@ -46,7 +46,6 @@ static int32_t find_meaning(struct survey *survey, struct spot spot)
         CHECK(is_listed);
         json_object_set_new(survey->compared, name, json_true());
     }
-    json_decref(rows);
     return meaning;
 }
 
@@ -147,9 +146,8 @@ static void walk_inner(struct survey *survey, struct spot spot, json_t *value)
     if (rule->type == VALUE_OBJECT && value != NULL) {
         walk(survey, (struct spot){{rule->shape, path, value, false}, .holder = value});
     } else if (rule->type == VALUE_OBJECT && !spot.is_level_missing) {
-        json_t *empty = json_object();
+        json_auto_t *empty = json_object();
         walk(survey, (struct spot){{rule->shape, path, NULL, true}, empty, true, NULL});
-        json_decref(empty);
     }
     for (size_t i = 0; sheet_control(rule) == CONTROL_ENTRIES && i < json_array_size(value); i++) {
         json_t *entry = json_array_get(value, i);
@@ -189,7 +187,7 @@ static void survey_row(struct survey *survey, const struct content_row *row)
     if (section == NULL || editable_find(section->kind) == NULL) {
         return;
     }
-    json_t *object = json_loads(row->json, 0, NULL);
+    json_auto_t *object = json_loads(row->json, 0, NULL);
     survey->sheet = (struct sheet){.arena = &survey->scratch,
                                    .store = home.world.hub.store,
                                    .station = "demo",
@@ -200,7 +198,6 @@ static void survey_row(struct survey *survey, const struct content_row *row)
                                    .seen = object};
     walk(survey, (struct spot){sheet_top(&survey->sheet), .holder = object});
     json_decref(survey->sheet.values);
-    json_decref(object);
 }
 
 static void test_missing_keys(void)

@@ -2,6 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/diff/copy.h"
@@ -30,7 +31,7 @@ static char head_badge[BADGE_CODE_SIZE];
 
 static void check_unchanged(struct sheet *sheet, const char *id)
 {
-    struct arena scratch = {0};
+    SCOPED_ARENA scratch = {0};
     struct counter_request request = {.path = ""};
     struct turn turn = {.store = sheet->store, .arena = &scratch, .request = &request};
     struct html html = {&scratch, sheet->store, .lang = LANG_ZH};
@@ -63,7 +64,6 @@ static void check_unchanged(struct sheet *sheet, const char *id)
         json_decref(owned[i]);
     }
     buf_fini(&html.out);
-    arena_fini(&scratch);
 }
 
 /* These are edited beside the picture of the home screen, or session by session. */
@@ -286,9 +286,8 @@ static void test_questions_and_options(void)
     send_form(&head, "do=publish|f.fields.0.class=open|f.fields.1.class=open");
     CHECK(says(&head, text_get(LANG_ZH, MSG_STUDIO_REVIEW_EMPTY)));
     const char *id = NULL;
-    json_t *request = published("request", "借轮椅", &id);
+    json_auto_t *request = published("request", "借轮椅", &id);
     CHECK_STR(privacy_class_of(json_array_get(json_object_get(request, "fields"), 0)), "personal");
-    json_decref(request);
     go(&officer, link);
     CHECK_INT(officer.status, FORBIDDEN);
 }

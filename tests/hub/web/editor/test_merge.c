@@ -99,10 +99,9 @@ static void test_removed_ticks_and_texts_stay_removed(void)
 static void check_guide_date(const char *name, const char *expected)
 {
     const char *id = NULL;
-    json_t *page = published("page", name, &id);
+    json_auto_t *page = published("page", name, &id);
     CHECK_STR(json_string_value(json_object_get(json_object_get(page, "card"), "checked")),
               expected);
-    json_decref(page);
 }
 
 static void test_an_edit_does_not_date_an_errand(void)

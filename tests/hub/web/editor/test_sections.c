@@ -159,10 +159,8 @@ static void test_lines_keep_their_english(void)
 static bool is_fire(const char *sensor)
 {
     const char *id = NULL;
-    json_t *type = published("sensor", sensor, &id);
-    bool is = sensor_event_is_fire(type, json_array_get(json_object_get(type, "events"), 0));
-    json_decref(type);
-    return is;
+    json_auto_t *type = published("sensor", sensor, &id);
+    return sensor_event_is_fire(type, json_array_get(json_object_get(type, "events"), 0));
 }
 
 static void test_a_box_makes_an_event_a_fire(void)

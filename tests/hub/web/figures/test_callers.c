@@ -5,6 +5,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/i18n/msg/figures.h"
@@ -147,12 +148,11 @@ static const char *read_state(struct stage *s, const char *ticket)
 
 static struct ticket_view read_slip(struct stage *s, struct store *store, const char *ticket)
 {
-    struct buf json = {0};
+    SCOPED_BUF json = {0};
     struct ticket_view view = {0};
     world_settle(&s->home.world);
     CHECK(query_ticket_json(store, ticket, &json, NULL) &&
           ticket_view_parse(json.data, &s->arena, &view) == OK);
-    buf_fini(&json);
     return view;
 }
 
@@ -443,13 +443,11 @@ static void test_a_warden_and_the_days_slip_know_of_the_arrival(struct stage *s)
 
     struct desk desk = {
         .store = s->hub, .env = &s->home.world.hub.env, .keys = reader.keys, .now = reader.now};
-    struct buf out = {0};
-    json_t *question = json_pack("{ss}", "what", "day");
+    SCOPED_BUF out = {0};
+    json_auto_t *question = json_pack("{ss}", "what", "day");
     CHECK(member_find(s->hub, "wang", &desk.member));
     desk_answer(&desk, question, &out);
     CHECK(strstr(out.data, missed) != NULL && strstr(out.data, kept) == NULL);
-    json_decref(question);
-    buf_fini(&out);
 }
 
 static void test_a_start_page_has_the_main_button(struct stage *s)

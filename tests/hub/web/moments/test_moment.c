@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "base/file.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/parse/moment.h"
 #include "features/residents/details.h"
@@ -35,7 +36,7 @@ static void test_the_table(day_number today, struct arena *arena)
 
 int main(void)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     day_number today = day_of_date((struct date){2027, 1, 12}), day = 0;
     test_the_table(today, &arena);
     CHECK_STR(respell(MOMENT_DAY, moment_look_ahead(today), "10月1日", &arena), "2027-10-01");
@@ -56,6 +57,5 @@ int main(void)
     CHECK(birth_read("2028", today, &arena) == NULL && birth_read("194", today, &arena) == NULL);
     const struct person_details elder = {.born = birth_read("80 岁", today, &arena)};
     CHECK_INT(details_find_age(details_read_birth(&elder), date_of_day(today)), 80);
-    arena_fini(&arena);
     return check_done();
 }

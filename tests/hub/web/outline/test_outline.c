@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/hall.h"
 #include "core/pages/ledger.h"
@@ -32,8 +33,8 @@ static void send_form(struct browser *browser, const char *mark, const char *fie
 /* Follows the link of that part. */
 static void click(struct browser *browser, const char *id)
 {
-    struct arena arena = {0};
-    struct buf link = {0};
+    SCOPED_ARENA arena = {0};
+    SCOPED_BUF link = {0};
     const char *at = strstr(browser->html, arena_printf(&arena, " data-part=\"%s\"", id));
     CHECK_STR(at != NULL ? id : "no such link", id);
     while (at != NULL && !str_starts(at, "href=\"/counter")) {
@@ -44,8 +45,6 @@ static void click(struct browser *browser, const char *id)
         at += str_starts(at, "&amp;") ? strlen("amp;") : 0;
     }
     look(browser, link.data);
-    buf_fini(&link);
-    arena_fini(&arena);
 }
 
 /* ---- a browser ---- */
@@ -199,24 +198,21 @@ struct kiosk {
 /* The question and the answer travel as JSON. */
 static void go(struct kiosk *kiosk, const char *path)
 {
-    struct buf text = {0};
+    SCOPED_BUF text = {0};
     (void)str_copy(kiosk->place.path, sizeof kiosk->place.path, path);
     buf_puts(&text, "{\"what\":\"ledger\"");
     ledger_place_put(&kiosk->place, &text);
     buf_putc(&text, '}');
-    json_t *question = json_loads(text.data, 0, NULL);
+    json_auto_t *question = json_loads(text.data, 0, NULL);
     buf_clear(&text);
     ledger_answer(&kiosk->asker, question, &kiosk->access, &text);
-    json_t *answer = json_loads(text.data, 0, NULL);
+    json_auto_t *answer = json_loads(text.data, 0, NULL);
     const json_t *parts = json_object_get(json_object_get(answer, "page"), "parts");
     for (size_t i = 0; i < json_array_size(parts); i++) {
         CHECK(json_integer_value(json_object_get(json_array_get(parts, i), "kind")) < 9);
     }
     kiosk->page = ledger_page_take(json_object_get(answer, "page"), &kiosk->arena);
     ledger_place_arrive(&kiosk->place, &kiosk->page);
-    json_decref(answer);
-    json_decref(question);
-    buf_fini(&text);
 }
 
 static const struct outline_part *find(const struct kiosk *kiosk, const char *id)
@@ -319,7 +315,7 @@ static void test_kiosk_change(struct kiosk *kiosk)
 static void test_parts_without_texts(struct store *store)
 {
     enum { KINDS = OUTLINE_FIELD };
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     struct html html = {.arena = &arena, .store = store};
     for (unsigned i = 0; i < KINDS * KINDS * KINDS; i++) {
         const struct outline_part parts[] = {{.kind = i % KINDS},
@@ -340,7 +336,6 @@ static void test_parts_without_texts(struct store *store)
     CHECK_STR(html_say_word(&html, "reason", NULL), "");
     CHECK_STR(text_fmt(&arena, LANG_ZH, MSG_QUEUE_WAITING, NULL),
               html_say(&html, MSG_QUEUE_WAITING, ""));
-    arena_fini(&arena);
 }
 
 int main(void)

@@ -1,6 +1,7 @@
 /* Uploading the picture of an information page. */
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/text.h"
 #include "features/publishing/uploads.h"
@@ -36,11 +37,10 @@ static void end(struct stage *stage)
 static struct upload make_jpeg(struct stage *stage, int width_px, int height_px)
 {
     struct picture picture = {width_px, height_px, xalloc(4 * (size_t)(width_px * height_px))};
-    struct buf jpeg = {0};
+    SCOPED_BUF jpeg = {0};
     picture_encode_jpeg(&picture, 90, &jpeg);
     struct upload file = {memcpy(arena_alloc(&stage->arena, jpeg.len), jpeg.data, jpeg.len),
                           jpeg.len};
-    buf_fini(&jpeg);
     picture_fini(&picture);
     return file;
 }

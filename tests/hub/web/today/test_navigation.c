@@ -45,7 +45,7 @@ static void check_links(struct browser *browser, const char *markup, json_t *see
 static void check_titles(struct browser *browser, size_t least)
 {
     for (int is_english = 1; is_english >= 0; is_english--) {
-        json_t *seen = json_object();
+        json_auto_t *seen = json_object();
         browser->is_english = is_english;
         go(browser, is_english ? "/more?lang=en" : "/more?lang=zh");
         CHECK(says(browser, is_english ? "<h1>All pages" : "<h1>全部页面"));
@@ -55,7 +55,6 @@ static void check_titles(struct browser *browser, size_t least)
         check_links(browser, cut(page, "<ul class=\"rows", "</main>"), seen);
         printf("%zu labels\n", json_object_size(seen));
         CHECK(json_object_size(seen) >= least);
-        json_decref(seen);
     }
 }
 
@@ -97,11 +96,10 @@ static void test_rest_stop(void)
               "站里的东西 清点、入库 微波炉 暂停使用 饮水 可以用 雨衣 12 / 12 件");
 
     go(&keeper, "/more");
-    json_t *seen = json_object();
+    json_auto_t *seen = json_object();
     check_links(&keeper, cut(keeper.html, "本站没用到的", "</main>"), seen);
     CHECK(json_object_get(seen, "/tell 要通知的人") != NULL);
     CHECK(strstr(read_side(&keeper, "/sessions"), "社区 活动和预约") != NULL);
-    json_decref(seen);
     close_browser(&keeper);
     close_browser(&far);
     stop(&home);

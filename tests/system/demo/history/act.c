@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/envelope.h"
 #include "system/demo/history/history.h"
@@ -34,11 +35,10 @@ const char *act_contact(struct history *history, const char *name, const char *p
 static enum status seal(struct history *history, const struct act *act, unsigned char **box,
                         struct envelope *out)
 {
-    struct buf plain = {0};
+    SCOPED_BUF plain = {0};
     buf_puts(&plain, act->sealed);
     enum status status =
         envelope_seal(history->data.store, &history->env, NULL, &plain, "", box, out);
-    buf_fini(&plain);
     out->erase_days = act->erase_days;
     out->has_contact = act->by == NULL;
     if (act->contact != NULL) {
@@ -74,7 +74,7 @@ struct outcome act_submit(struct history *history, struct act act, const char *b
 {
     struct outcome outcome = {0};
     struct envelope envelope;
-    unsigned char *box = NULL;
+    SCOPED_FREE unsigned char *box = NULL;
     struct op op = {.body = mark_as_printed(history, act.kind, body),
                     .revision = history->catalogue->revision};
     str_copy(op.kind, sizeof op.kind, op_kind_word(act.kind));
@@ -82,7 +82,6 @@ struct outcome act_submit(struct history *history, struct act act, const char *b
     if (status == OK) {
         status = send(history, &act, &op, act.sealed != NULL ? &envelope : NULL, &outcome.verdict);
     }
-    free(box);
     if (status != OK) {
         history_warn("the op %s could not be stored: %s", op.kind, status_text(status));
         history->has_failed = true;
@@ -100,7 +99,7 @@ struct outcome act_submit(struct history *history, struct act act, const char *b
 
 struct outcome act_format(struct history *history, struct act act, const char *format, ...)
 {
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     va_list args;
     va_start(args, format);
     char *members = arena_vprintf(&arena, format, args);
@@ -111,7 +110,5 @@ struct outcome act_format(struct history *history, struct act act, const char *f
     const char *body = act.by != NULL
                            ? arena_printf(&arena, "{%s,\"by\":\"%s\"}", members, act.by->id)
                            : arena_printf(&arena, "{%s}", members);
-    struct outcome outcome = act_submit(history, act, body);
-    arena_fini(&arena);
-    return outcome;
+    return act_submit(history, act, body);
 }

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/crypto/env_real.h"
 #include "core/crypto/member.h"
@@ -199,10 +200,9 @@ static void catch_up(struct history *history)
 {
     instant due_at = 0;
     do {
-        struct arena arena = {0};
+        SCOPED_ARENA arena = {0};
         bool has_changed;
         hub_step(history->hub, &arena, NULL, 0, NULL, &has_changed, &due_at);
-        arena_fini(&arena);
     } while (due_at != 0 && due_at <= history->now);
 }
 

@@ -1,4 +1,5 @@
 /* Repairs that staff pass on to a partner. Now and then it declines, or has to come twice. */
+#include "base/scope.h"
 #include "base/str.h"
 #include "features/jobs/job.h"
 #include "system/demo/history/history.h"
@@ -27,7 +28,7 @@ static void enter_step(struct history *history, const struct event *event, enum 
                        const char *note)
 {
     struct job job;
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     if (job_find_current(history->data.store, event->id, &history->arena, &job)) {
         const struct member *member = &history->staff[event->by];
         job_put_body(
@@ -36,7 +37,6 @@ static void enter_step(struct history *history, const struct event *event, enum 
             &body);
         act_submit(history, (struct act){.kind = kind, .by = member}, body.data);
     }
-    buf_fini(&body);
 }
 
 static void schedule_within(struct history *history, const struct event *event, event_step *step,
@@ -94,12 +94,11 @@ bool jobs_pass_on(struct history *history, struct event *event)
             return false;
         }
         const struct member *member = &history->staff[event->by];
-        struct buf body = {0};
+        SCOPED_BUF body = {0};
         job_put_body(history->data.store,
                      &(struct job_body){.ticket = event->id, .by = member->id, .party = party},
                      &body);
         act_submit(history, (struct act){.kind = OP_JOB_PASS, .by = member}, body.data);
-        buf_fini(&body);
     }
     event->n = 0;
     schedule_within(history, event, answer, 30);

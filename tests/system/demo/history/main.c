@@ -7,6 +7,7 @@
 
 #include "base/log.h"
 #include "base/options.h"
+#include "base/scope.h"
 #include "base/str.h"
 #include "system/demo/history/history.h"
 
@@ -63,11 +64,10 @@ static bool make(struct arena *arena, const char *const *values)
     }
     remove_draft(arena, draft);
     enum lang lang = str_equal(values[LANG], "en") ? LANG_EN : LANG_ZH;
-    json_t *handout = history_make(draft, values[CONTENT], lang, values[EMPTY] != NULL);
+    json_auto_t *handout = history_make(draft, values[CONTENT], lang, values[EMPTY] != NULL);
     bool is_made = handout != NULL && json_dumpf(handout, stdout, JSON_INDENT(1)) == 0 &&
                    puts("") != EOF && fflush(stdout) == 0 &&
                    move_file(arena_printf(arena, "%s.key", draft), key) && move_file(draft, db);
-    json_decref(handout);
     remove_draft(arena, draft);
     return is_made;
 }
@@ -83,8 +83,7 @@ int main(int argc, char **argv)
         return options_complain(&program, "--lang “%s”: expected zh or en", values[LANG]);
     }
     log_set_level(LOG_LEVEL_WARN);
-    struct arena arena = {0};
+    SCOPED_ARENA arena = {0};
     bool is_made = make(&arena, values);
-    arena_fini(&arena);
     return is_made ? EXIT_SUCCESS : EXIT_FAILED;
 }

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/text.h"
 #include "service/intent/body.h"
@@ -139,16 +140,13 @@ static const char *answer_field(struct form *form, const struct field *field,
 /* A kiosk accepts no invented phone number, so it is put into the sealed part afterwards. */
 static const char *with_phone(struct form *form)
 {
-    json_t *sealed = json_loads(form->intent.person.json, 0, NULL);
+    json_auto_t *sealed = json_loads(form->intent.person.json, 0, NULL);
     if (sealed == NULL) {
         return NULL;
     }
     json_object_set_new(sealed, "phone", json_string(form->visitor->person.phone));
-    char *text = json_dumps(sealed, JSON_COMPACT);
-    const char *kept = arena_strdup(&form->history->arena, text);
-    free(text);
-    json_decref(sealed);
-    return kept;
+    SCOPED_FREE char *text = json_dumps(sealed, JSON_COMPACT);
+    return arena_strdup(&form->history->arena, text);
 }
 
 /* Ticks the options that the case names. False: the form does not have one of them. */
@@ -195,13 +193,12 @@ static bool fill_in(struct form *form)
 
 static bool send(struct form *form, struct event *event)
 {
-    struct buf body = {0};
+    SCOPED_BUF body = {0};
     act_new_ticket(form->history, event->id);
     intent_put_body(&form->intent, event->id, "hub", &body);
     struct act act = {
         .kind = OP_FILE, .sealed = with_phone(form), .erase_days = form->intent.person.erase_days};
     struct outcome outcome = act_submit(form->history, act, body.data);
-    buf_fini(&body);
     event->due_at = outcome.verdict.due_at;
     event->by = form->intent.file.grid[0] != '\0' && !form->kind->is_confidential ? MEMBER_OFFICER
                                                                                   : MEMBER_HEAD;
@@ -212,7 +209,7 @@ bool request_form_send(struct history *history, const struct request_kind *kind,
                        const struct request_case *one, struct event *event)
 {
     bool is_for_oneself_at_home = strstr(one->answers, "for-whom.me") != NULL;
-    struct form *form = xalloc(sizeof *form);
+    SCOPED_FREE struct form *form = xalloc(sizeof *form);
     form->history = history;
     form->kind = kind;
     form->one = one;
@@ -221,7 +218,5 @@ bool request_form_send(struct history *history, const struct request_kind *kind,
     if (!is_filled) {
         history_warn("left out a request %s, because its form could not be filled in", kind->id);
     }
-    bool is_sent = is_filled && send(form, event);
-    free(form);
-    return is_sent;
+    return is_filled && send(form, event);
 }

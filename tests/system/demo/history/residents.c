@@ -1,4 +1,5 @@
 /* The register: buildings and a sample of their households, which staff keep adding to. */
+#include "base/scope.h"
 #include "base/str.h"
 #include "features/residents/content.h"
 #include "features/residents/people.h"
@@ -76,7 +77,7 @@ static void put_details(struct history *history, const struct resident *one, str
 static const struct resident *enter(struct history *history, struct resident one,
                                     const struct resident *head)
 {
-    struct buf sealed = {0};
+    SCOPED_BUF sealed = {0};
     put_details(history, &one, &sealed);
     struct act act = {.kind = OP_RESIDENT,
                       .by = &history->staff[MEMBER_OFFICER],
@@ -86,7 +87,6 @@ static const struct resident *enter(struct history *history, struct resident one
         history, act, "'station':'" HISTORY_STATION "','estate':'%s','building':%d%s",
         one.home.estate->id, one.home.building,
         head != NULL ? arena_printf(&history->arena, ",'household':'%s'", head->id) : "");
-    buf_fini(&sealed);
     if (!outcome.is_done) {
         return NULL;
     }

@@ -53,11 +53,10 @@ static void take_step(struct history *history, struct event *event)
     const struct wall *wall = event->subject;
     const struct wall_step *step = &wall->steps[event->n];
     struct text words = step->phrases.len > 0 ? step->phrases.list[0] : (struct text){0};
-    json_t *body = json_pack("{ssssssss*ss*}", "by", history->staff[MEMBER_HEAD].id, "posting",
-                             event->id, "step", step->id, "zh", words.zh, "en", words.en);
+    json_auto_t *body = json_pack("{ssssssss*ss*}", "by", history->staff[MEMBER_HEAD].id, "posting",
+                                  event->id, "step", step->id, "zh", words.zh, "en", words.en);
     char text[1024] = "";
     (void)json_dumpb(body, text, sizeof text - 1, JSON_COMPACT);
-    json_decref(body);
     act_submit(history, (struct act){.kind = OP_POSTING_STEP, .by = &history->staff[MEMBER_HEAD]},
                text);
 }
