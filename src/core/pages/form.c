@@ -7,6 +7,7 @@
 #include "base/utf8.h"
 #include "core/i18n/msg/counter.h"
 #include "core/i18n/msg/tables.h"
+#include "core/i18n/say.h"
 #include "core/pages/steps.h"
 #include "core/parse/moment.h"
 
@@ -63,9 +64,9 @@ static void read_text(struct ledger_call *call, struct ledger_field *field, cons
             value = drop(call->arena, value, field->kind == LEDGER_FIELD_PHONE ? " -" : " ");
         }
         if (is_number && value[ascii_count_digits(value)] != '\0') {
-            field->error = LT(call, MSG_LEDGER_DIGITS);
+            field->error = say(call, MSG_LEDGER_DIGITS);
         } else if (utf8_count(value) > (size_t)field->most) {
-            field->error = LF(call, MSG_COUNTER_STUDIO_MOST, LN(call, field->most));
+            field->error = say(call, MSG_COUNTER_STUDIO_MOST, field->most);
         }
     }
     field->value = field->error == NULL ? value : field->value;
@@ -93,7 +94,7 @@ static void read_choice(struct ledger_call *call, struct ledger_field *field, co
     if (field->kind == LEDGER_FIELD_ONE &&
         (!str_equal(field->value, value) || strchr(value, ',') != NULL)) {
         field->value = "";
-        field->error = LT(call, MSG_FIELDS_GONE_CHOICE);
+        field->error = say(call, MSG_FIELDS_GONE_CHOICE);
     }
 }
 
@@ -165,7 +166,7 @@ const char *ledger_field(struct ledger_call *call, struct ledger_field wanted)
         read_text(call, field, answer);
     }
     if (field->error == NULL && field->value[0] == '\0' && !field->is_optional) {
-        field->error = LT(call, is_choice ? MSG_FIELDS_NEEDS_CHOICE : MSG_FIELDS_NEEDS_TEXT);
+        field->error = say(call, is_choice ? MSG_FIELDS_NEEDS_CHOICE : MSG_FIELDS_NEEDS_TEXT);
     }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_FIELD,
                                            .id = LP(call, "field.%s", field->name),

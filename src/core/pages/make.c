@@ -10,6 +10,7 @@
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/common.h"
 #include "core/i18n/msg/tables.h"
+#include "core/i18n/say.h"
 #include "core/pages/clerk.h"
 #include "core/pages/ledger.h"
 #include "core/pages/paging.h"
@@ -38,12 +39,12 @@ static bool begin(struct ledger_call *call, const struct ledger_asker *asker,
     call->parts_room = LEDGER_PARTS_MAX;
     call->parts = arena_array(arena, call->parts_room, sizeof *call->parts);
     call->lines = arena_array(arena, LEDGER_PAPER_LINES_MAX, sizeof *call->lines);
-    call->page =
-        (struct ledger_page){.station = "",
-                             .path = "",
-                             .up = LEDGER_TO_DESK,
-                             .outline = {.title = LT(call, MSG_LEDGER_TITLE), .parts = call->parts},
-                             .paper.lines = call->lines};
+    call->page = (struct ledger_page){
+        .station = "",
+        .path = "",
+        .up = LEDGER_TO_DESK,
+        .outline = {.title = say(call, MSG_LEDGER_TITLE), .parts = call->parts},
+        .paper.lines = call->lines};
     for (size_t i = 0; i < LEDGER_ARGS_MAX; i++) {
         call->args[i] = "";
     }
@@ -92,7 +93,7 @@ static void add_row(struct ledger_call *call, const char *id, enum msg label, co
     ledger_add(
         call,
         (struct outline_part){
-            .kind = OUTLINE_ROW, .id = id, .icon = "alert", .label = LT(call, label), .go = go});
+            .kind = OUTLINE_ROW, .id = id, .icon = "alert", .label = say(call, label), .go = go});
 }
 
 /* Returns true if it has made the page that takes the place of this path. Otherwise the call goes
@@ -110,8 +111,9 @@ static bool turn_away_unconfirmed(struct ledger_call *call, const char *path)
         }
     }
     call->page.path = UNCONFIRMED_PAGE;
-    ledger_title(call, LT(call, MSG_UNCONFIRMED_TITLE), NULL);
-    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_UNCONFIRMED_WHY), LT(call, MSG_UNCONFIRMED_DO));
+    ledger_title(call, say(call, MSG_UNCONFIRMED_TITLE), NULL);
+    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_UNCONFIRMED_WHY),
+                say(call, MSG_UNCONFIRMED_DO));
     add_row(call, "unconfirmed.alarms", MSG_UNCONFIRMED_ALARMS, RINGING_LEDGER);
     add_row(call, "unconfirmed.care", MSG_CARE_ALERTS, "care/alerts");
     return true;
@@ -138,14 +140,14 @@ static bool show_one(struct ledger_call *call, const char *path)
 /* Paging cannot help with too many columns, or with one part that is too large. */
 static void end_cut(struct ledger_call *call)
 {
-    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_LEDGER_TOO_MANY), NULL);
+    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_LEDGER_TOO_MANY), NULL);
 }
 
 static void end_paper(struct ledger_call *call)
 {
     if (call->lines_left_out > 0 && call->page.paper.n == LEDGER_PAPER_LINES_MAX) {
         call->lines[LEDGER_PAPER_LINES_MAX - 1] = (struct ledger_line){
-            "", LF(call, MSG_LIST_PAPER_MORE, LN(call, (int64_t)call->lines_left_out + 1))};
+            "", say(call, MSG_LIST_PAPER_MORE, (int64_t)call->lines_left_out + 1)};
     }
 }
 
@@ -320,12 +322,11 @@ void ledger_put_reminders(const struct ledger_asker *asker, const char *station,
         (void)move_forward(&call, move_forward(&call, 0, true), false);
         int64_t more = (int64_t)call.page.outline.n - (LEDGER_REMINDERS_MAX - 1);
         call.page.outline.n = LEDGER_REMINDERS_MAX - 1;
-        ledger_add(&call, (struct outline_part){
-                              .kind = OUTLINE_ROW,
-                              .id = "reminders.more",
-                              .icon = "book",
-                              .label = LF(&call, MSG_LIST_REMINDERS_MORE, LN(&call, more)),
-                              .go = ""});
+        ledger_add(&call, (struct outline_part){.kind = OUTLINE_ROW,
+                                                .id = "reminders.more",
+                                                .icon = "book",
+                                                .label = say(&call, MSG_LIST_REMINDERS_MORE, more),
+                                                .go = ""});
     }
     buf_puts(out, ",\"reminders\":");
     if (!ledger_page_put(&call.page, out)) {

@@ -4,6 +4,7 @@
 
 #include "core/i18n/msg/common.h"
 #include "core/i18n/msg/tables.h"
+#include "core/i18n/say.h"
 #include "core/pages/steps.h"
 
 enum {
@@ -163,10 +164,10 @@ static void link_window(struct ledger_call *call)
 {
     struct ledger_pager pager = call->page.pager;
     if (!call->is_browser && pager.index > 0) {
-        add_link(call, "page.previous", "back", LT(call, MSG_TABLE_PREVIOUS), pager.index - 1);
+        add_link(call, "page.previous", "back", say(call, MSG_TABLE_PREVIOUS), pager.index - 1);
     }
     if (!call->is_browser && pager.index + 1 < pager.count) {
-        add_link(call, "page.next", "next", LT(call, MSG_TABLE_NEXT), pager.index + 1);
+        add_link(call, "page.next", "next", say(call, MSG_TABLE_NEXT), pager.index + 1);
     }
     set_pager(call, pager.index, pager.count);
 }
@@ -195,7 +196,7 @@ void paging_select(struct ledger_call *call)
     (void)steps_restart(call);
     for (size_t i = 0; i < all.n; i++) {
         if (i == from && page > 0 && !call->is_browser) {
-            add_link(call, "page.previous", "back", LT(call, MSG_LIST_PREVIOUS), page - 1);
+            add_link(call, "page.previous", "back", say(call, MSG_LIST_PREVIOUS), page - 1);
         }
         if (i == from && page > 0) {
             repeat_heads(call, all.parts, from);
@@ -206,7 +207,7 @@ void paging_select(struct ledger_call *call)
         more += i >= until && can_begin_page(all.parts, i);
     }
     if (more > 0 && !call->is_browser) {
-        add_link(call, "page.next", "next", LF(call, MSG_LIST_NEXT, LN(call, more)), page + 1);
+        add_link(call, "page.next", "next", say(call, MSG_LIST_NEXT, more), page + 1);
     }
     set_pager(call, page, count);
 }

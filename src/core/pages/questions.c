@@ -5,6 +5,7 @@
 #include "core/i18n/msg/forms.h"
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/tables.h"
+#include "core/i18n/say.h"
 #include "core/pages/steps.h"
 #include "core/pages/table.h"
 
@@ -111,13 +112,13 @@ static void add_option(struct ledger_call *call, const struct ledger_field *fiel
     }
     const char *tag = NULL;
     if (is_tick) {
-        tag = LT(call, is_chosen ? MSG_FORM_YES : MSG_FORM_NO);
+        tag = say(call, is_chosen ? MSG_FORM_YES : MSG_FORM_NO);
     }
     ledger_add(call, (struct outline_part){
                          .kind = is_tick ? OUTLINE_ROW : OUTLINE_CHOICE,
                          .id = strlen(id) < CONTENT_ID_SIZE ? id : LP(call, "option.%zu", i),
                          .label = option->label,
-                         .line = fits ? option->line : LT(call, MSG_FIELDS_KIOSK_FULL),
+                         .line = fits ? option->line : say(call, MSG_FIELDS_KIOSK_FULL),
                          .tag = tag,
                          .state = state,
                          .is_personal = call->page.has_opened,
@@ -163,10 +164,10 @@ static void ask_choice(const struct asking *asking, const struct ledger_field *f
         ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                                .id = LP(call, "%s-done", field->name),
                                                .icon = "check",
-                                               .label = LT(call, MSG_FIELDS_NEXT),
+                                               .label = say(call, MSG_FIELDS_NEXT),
                                                .go = on});
     } else if (field->is_optional) {
-        add_none(call, field, LT(call, MSG_FIELDS_NONE),
+        add_none(call, field, say(call, MSG_FIELDS_NONE),
                  field->is_answered && field->value[0] == '\0', on);
     }
 }
@@ -211,8 +212,8 @@ static void ask_text(const struct asking *asking, const struct ledger_field *fie
         input.text = keep_digits(call, field->value);
         struct date today = date_of_day(day_of_instant(call->now));
         call->page.outline.line =
-            is_date ? LF(call, MSG_MOMENT_DAY_DIGITS, LP(call, "%02d%02d", today.month, today.day))
-                    : LT(call, MSG_FIELDS_TIME_HINT);
+            is_date ? say(call, MSG_MOMENT_DAY_DIGITS, LP(call, "%02d%02d", today.month, today.day))
+                    : say(call, MSG_FIELDS_TIME_HINT);
     }
     call->page.input = input;
 }
@@ -230,7 +231,7 @@ static void ask_field(const struct asking *asking, const struct ledger_field *fi
     const char *up =
         move == FORM_EDIT ? lead_to(asking, FORM_ANSWERS, NULL) : lead_back(asking, field);
     const char *line = field->hint == NULL && field->is_optional && !is_choice(field)
-                           ? LT(call, MSG_FIELDS_OPTIONAL)
+                           ? say(call, MSG_FIELDS_OPTIONAL)
                            : field->hint;
     begin_question(call, field->label, line, lead_to(asking, move, field), up);
     if (is_wrong) {
@@ -313,14 +314,14 @@ static void turn_field(const struct asking *asking, struct outline_part *part)
     bool is_open = can_ask(call, field);
     const char *remark = field->error;
     if (!is_open && !is_choice(field)) {
-        remark = field->kind == LEDGER_FIELD_SECRET ? LT(call, MSG_FIELDS_AT_PC)
-                                                    : LT(call, MSG_FIELDS_KIOSK_FULL);
+        remark = field->kind == LEDGER_FIELD_SECRET ? say(call, MSG_FIELDS_AT_PC)
+                                                    : say(call, MSG_FIELDS_KIOSK_FULL);
     }
     part->kind = OUTLINE_ROW;
     part->is_personal = value[0] != '\0' || field->error != NULL;
     part->icon = field->error != NULL ? "alert" : NULL;
     if (remark == NULL) {
-        part->line = value[0] != '\0' ? value : LT(call, MSG_FIELDS_EMPTY);
+        part->line = value[0] != '\0' ? value : say(call, MSG_FIELDS_EMPTY);
     } else {
         part->line = value[0] == '\0' ? remark : LP(call, "%s \xc2\xb7 %s", value, remark);
     }

@@ -1,11 +1,12 @@
 #include "core/pages/row.h"
 
 #include "core/i18n/msg/teams.h"
+#include "core/i18n/say.h"
 
 void row_add_heads(struct ledger_call *call, const enum msg *heads, size_t n)
 {
     for (size_t i = 0; call->is_browser && i < n; i++) {
-        ledger_column(call, LT(call, heads[i]));
+        ledger_column(call, say(call, heads[i]));
     }
 }
 
@@ -42,7 +43,7 @@ void row_add_doing(struct ledger_call *call, struct outline_part row, enum msg l
 {
     struct outline_part button = {.kind = OUTLINE_BUTTON,
                                   .id = row.id,
-                                  .label = LT(call, label),
+                                  .label = say(call, label),
                                   .icon = label == MSG_ROSTER_UNDO ? "undo" : NULL,
                                   .undoes = label == MSG_ROSTER_UNDO,
                                   .deed = row.deed};

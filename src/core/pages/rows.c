@@ -1,5 +1,6 @@
 /* A table as a kiosk shows it: rows with a line and one button each. */
 #include "core/i18n/msg/tables.h"
+#include "core/i18n/say.h"
 #include "core/pages/row.h"
 #include "core/pages/steps.h"
 
@@ -55,7 +56,7 @@ static void add_part(struct ledger_call *call, struct outline_part part)
     if (deed != NULL && deed->next != NULL) {
         part.deed = NULL;
         part.state = OUTLINE_DISABLED;
-        part.label = LT(call, MSG_FIELDS_AT_PC);
+        part.label = say(call, MSG_FIELDS_AT_PC);
     }
     ledger_add(call, part);
 }

@@ -6,6 +6,7 @@
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/export/export.h"
 #include "core/i18n/msg/ctl.h"
+#include "core/i18n/say.h"
 #include "ctl/content/publishing.h"
 #include "service/registry/features.h"
 
@@ -101,5 +102,5 @@ int kept_check(struct publishing *publishing, const char *dir, const struct cont
         print_new_errors(publishing, before, after) == 0) {
         return 0;
     }
-    return publishing_fail(publishing, SAY(publishing, MSG_LOAD_BREAKS_KEPT, dir));
+    return publishing_fail(publishing, say(publishing, MSG_LOAD_BREAKS_KEPT, dir));
 }

@@ -8,6 +8,7 @@
 #include "base/str.h"
 #include "base/version.h"
 #include "core/i18n/msg/devices.h"
+#include "core/i18n/say.h"
 #include "core/i18n/text.h"
 #include "core/store/ops/fleet.h"
 #include "ctl/common/ctl.h"
@@ -45,8 +46,7 @@ struct job {
     const char *warnings; /* are printed once the change is stored */
 };
 
-#define SAY(job, ...) text_fmt(&(job)->arena, (job)->lang, __VA_ARGS__)
-#define FAIL(job, ...) ctl_fail(&program, "%s", SAY(job, __VA_ARGS__))
+#define FAIL(job, ...) ctl_fail(&program, "%s", say(job, __VA_ARGS__))
 
 struct tally {
     struct store *store;
@@ -95,7 +95,7 @@ static int list(struct job *job)
         if (updates[i].is_for_all) {
             audience = MSG_UPDATE_FOR_ALL;
         }
-        puts(SAY(job, audience, updates[i].version, updates[i].platform));
+        puts(say(job, audience, updates[i].version, updates[i].platform));
     }
     if (n == 0) {
         puts(text_get(job->lang, MSG_UPDATE_NONE));

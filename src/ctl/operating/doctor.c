@@ -14,6 +14,7 @@
 #include "core/fleet/safekeeping.h"
 #include "core/i18n/msg/administration.h"
 #include "core/i18n/msg/ctl.h"
+#include "core/i18n/say.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/disk/location.h"
@@ -58,9 +59,6 @@ struct doctor {
     const char *subject;
 };
 
-#define TEXT(doctor, ...) text_fmt(&(doctor)->arena, (doctor)->lang, __VA_ARGS__)
-#define PLAIN(doctor, msg) text_get((doctor)->lang, msg)
-
 /* Only this command shows these findings, so one language is enough. */
 static void report(struct doctor *doctor, enum health_level level, const char *finding,
                    const char *remedy)
@@ -95,10 +93,10 @@ static void check_time_server(struct doctor *doctor)
     const char *now = format_time(doctor, doctor->now);
     begin(doctor, HEALTH_CLOCK, "time server");
     if (!env->has_network_time(env->ctx, doctor->now)) {
-        report(doctor, HEALTH_WARNING, TEXT(doctor, MSG_DOCTOR_CLOCK_FREE, now),
-               PLAIN(doctor, MSG_DOCTOR_CLOCK_DO));
+        report(doctor, HEALTH_WARNING, say(doctor, MSG_DOCTOR_CLOCK_FREE, now),
+               say(doctor, MSG_DOCTOR_CLOCK_DO));
     } else {
-        pass(doctor, TEXT(doctor, MSG_DOCTOR_CLOCK_GOOD, now));
+        pass(doctor, say(doctor, MSG_DOCTOR_CLOCK_GOOD, now));
     }
 }
 
@@ -114,14 +112,14 @@ static void check_keys(struct doctor *doctor)
         /* With systemd, setup also starts the hub. */
         bool needs_setup =
             doctor->service.has_systemd || member_list(doctor->ctl.store, "", NULL, 0) == 0;
-        report(doctor, HEALTH_PROBLEM, PLAIN(doctor, MSG_DOCTOR_KEYS_NONE),
-               PLAIN(doctor, needs_setup ? MSG_DOCTOR_SETUP_DO : MSG_HUB_SETUP_START_BY_HAND));
+        report(doctor, HEALTH_PROBLEM, say(doctor, MSG_DOCTOR_KEYS_NONE),
+               say(doctor, needs_setup ? MSG_DOCTOR_SETUP_DO : MSG_HUB_SETUP_START_BY_HAND));
     } else if (hub_data_keys(path, recorded, &doctor->ctl.env, &keys, why, sizeof why) != OK) {
         report(doctor, HEALTH_PROBLEM,
-               TEXT(doctor, MSG_DOCTOR_KEYS_BAD, ctl_translate(&doctor->arena, why)),
-               PLAIN(doctor, MSG_DOCTOR_KEYS_DO));
+               say(doctor, MSG_DOCTOR_KEYS_BAD, ctl_translate(&doctor->arena, why)),
+               say(doctor, MSG_DOCTOR_KEYS_DO));
     } else {
-        pass(doctor, TEXT(doctor, MSG_DOCTOR_KEYS_GOOD, path));
+        pass(doctor, say(doctor, MSG_DOCTOR_KEYS_GOOD, path));
     }
 }
 
@@ -129,8 +127,8 @@ static void check_mending(struct doctor *doctor)
 {
     begin(doctor, HEALTH_DATABASE, "older release");
     if (going_forward_is_pending(doctor->ctl.store)) {
-        report(doctor, HEALTH_PROBLEM, PLAIN(doctor, MSG_DOCTOR_UNMENDED),
-               PLAIN(doctor, MSG_DOCTOR_UNMENDED_DO));
+        report(doctor, HEALTH_PROBLEM, say(doctor, MSG_DOCTOR_UNMENDED),
+               say(doctor, MSG_DOCTOR_UNMENDED_DO));
     }
 }
 
@@ -139,10 +137,10 @@ static void check_unit(struct doctor *doctor, const char *unit)
     begin(doctor, HEALTH_UNITS, unit);
     if (hub_service_control(&doctor->service, "is-active", unit) &&
         hub_service_control(&doctor->service, "is-enabled", unit)) {
-        pass(doctor, TEXT(doctor, MSG_DOCTOR_UNIT_GOOD, unit));
+        pass(doctor, say(doctor, MSG_DOCTOR_UNIT_GOOD, unit));
     } else {
-        report(doctor, HEALTH_PROBLEM, TEXT(doctor, MSG_DOCTOR_UNIT_OFF, unit),
-               TEXT(doctor, MSG_DOCTOR_UNIT_DO, unit));
+        report(doctor, HEALTH_PROBLEM, say(doctor, MSG_DOCTOR_UNIT_OFF, unit),
+               say(doctor, MSG_DOCTOR_UNIT_DO, unit));
     }
 }
 
@@ -184,16 +182,15 @@ static void check_backup(struct doctor *doctor)
     begin(doctor, HEALTH_BACKUP, NULL);
     if (doctor->service.has_systemd &&
         hub_service_control(&doctor->service, "is-failed", UNIT_BACKUP)) {
-        report(doctor, HEALTH_PROBLEM, PLAIN(doctor, MSG_DOCTOR_BACKUP_FAILED),
-               PLAIN(doctor, MSG_DOCTOR_BACKUP_DO));
+        report(doctor, HEALTH_PROBLEM, say(doctor, MSG_DOCTOR_BACKUP_FAILED),
+               say(doctor, MSG_DOCTOR_BACKUP_DO));
     } else if (is_installed && makes_backups && !has_backup_file(installation.backups)) {
-        report(doctor, HEALTH_PROBLEM,
-               TEXT(doctor, MSG_HEALTH_NO_BACKUP_FILE, installation.backups),
-               PLAIN(doctor, MSG_HEALTH_NO_BACKUP_FILE_DO));
+        report(doctor, HEALTH_PROBLEM, say(doctor, MSG_HEALTH_NO_BACKUP_FILE, installation.backups),
+               say(doctor, MSG_HEALTH_NO_BACKUP_FILE_DO));
     } else if (is_recovery_code_newer(doctor, gauges_backed_up_at(doctor->ctl.store))) {
-        report(doctor, HEALTH_PROBLEM, PLAIN(doctor, MSG_HEALTH_CODE_NEWER),
-               TEXT(doctor, MSG_HEALTH_RUN_DO,
-                    is_installed ? "systemctl start yizhan-backup" : "yizhanctl backup FILE"));
+        report(doctor, HEALTH_PROBLEM, say(doctor, MSG_HEALTH_CODE_NEWER),
+               say(doctor, MSG_HEALTH_RUN_DO,
+                   is_installed ? "systemctl start yizhan-backup" : "yizhanctl backup FILE"));
     }
 }
 
@@ -210,21 +207,21 @@ static void report_probe(struct doctor *doctor, const char *base, const struct p
 {
     instant ends = result->certificate_ends;
     if (result->outcome == PROBE_NO_ANSWER) {
-        const char *remedy = PLAIN(doctor, MSG_DOCTOR_PORT_DO);
-        report(doctor, HEALTH_PROBLEM, TEXT(doctor, MSG_DOCTOR_PORT_CLOSED, base, result->reason),
-               doctor->check == HEALTH_ADDRESS ? TEXT(doctor, MSG_DOCTOR_ADDRESS_MOVED_DO, remedy)
+        const char *remedy = say(doctor, MSG_DOCTOR_PORT_DO);
+        report(doctor, HEALTH_PROBLEM, say(doctor, MSG_DOCTOR_PORT_CLOSED, base, result->reason),
+               doctor->check == HEALTH_ADDRESS ? say(doctor, MSG_DOCTOR_ADDRESS_MOVED_DO, remedy)
                                                : remedy);
     } else if (result->outcome == PROBE_BAD_CERTIFICATE) {
         report(doctor, HEALTH_PROBLEM,
-               TEXT(doctor, MSG_DOCTOR_CERTIFICATE_BAD, base, result->reason),
-               PLAIN(doctor, certificate_remedy));
+               say(doctor, MSG_DOCTOR_CERTIFICATE_BAD, base, result->reason),
+               say(doctor, certificate_remedy));
     } else if (ends != 0 && ends < doctor->now + CERTIFICATE_NOTICE_S) {
         report(doctor, HEALTH_WARNING,
-               TEXT(doctor, MSG_DOCTOR_CERTIFICATE_ENDS, base, format_time(doctor, ends)),
-               PLAIN(doctor, certificate_remedy));
+               say(doctor, MSG_DOCTOR_CERTIFICATE_ENDS, base, format_time(doctor, ends)),
+               say(doctor, certificate_remedy));
     } else {
         pass(doctor,
-             TEXT(doctor, ends != 0 ? MSG_DOCTOR_CERTIFICATE_GOOD : MSG_DOCTOR_PORT_GOOD, base));
+             say(doctor, ends != 0 ? MSG_DOCTOR_CERTIFICATE_GOOD : MSG_DOCTOR_PORT_GOOD, base));
     }
 }
 
@@ -243,11 +240,11 @@ static void check_kiosk_address(struct doctor *doctor)
     struct addresses addresses;
     struct line_word word;
     unsigned char hub_key[KEY_SIZE];
-    const char *base = addresses.first, *remedy = PLAIN(doctor, MSG_DOCTOR_ADDRESS_DO);
+    const char *base = addresses.first, *remedy = say(doctor, MSG_DOCTOR_ADDRESS_DO);
     begin(doctor, HEALTH_ADDRESS, NULL);
     addresses_read(doctor->ctl.store, &addresses);
     if (base[0] == '\0') {
-        report(doctor, HEALTH_WARNING, PLAIN(doctor, MSG_DOCTOR_ADDRESS_NONE), remedy);
+        report(doctor, HEALTH_WARNING, say(doctor, MSG_DOCTOR_ADDRESS_NONE), remedy);
         return;
     }
     struct probe_result result =
@@ -262,7 +259,7 @@ static void check_kiosk_address(struct doctor *doctor)
                                 ? line_word_read(hub_key, result.body, strlen(result.body), &word)
                                 : LINE_UNPROVED;
     if (heard == LINE_OTHER_HUB) {
-        report(doctor, HEALTH_PROBLEM, TEXT(doctor, MSG_DOCTOR_ADDRESS_OTHER, base), remedy);
+        report(doctor, HEALTH_PROBLEM, say(doctor, MSG_DOCTOR_ADDRESS_OTHER, base), remedy);
     } else if (heard == LINE_UNPROVED && result.outcome == PROBE_ANSWERED) {
         check_ordinary_address(doctor, base, LINE_PATH);
     } else {
@@ -330,8 +327,7 @@ static int check_all(struct doctor *doctor)
     ctl_close(ctl);
     int64_t problems = (int64_t)health_count(health, HEALTH_PROBLEM);
     int64_t warnings = (int64_t)health_count(health, HEALTH_WARNING);
-    printf("\n%s\n", TEXT(doctor, MSG_DOCTOR_SUM, text_number(&doctor->arena, problems),
-                          text_number(&doctor->arena, warnings)));
+    printf("\n%s\n", say(doctor, MSG_DOCTOR_SUM, problems, warnings));
     return problems > 0 ? EXIT_FAILED : EXIT_SUCCESS;
 }
 

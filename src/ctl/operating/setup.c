@@ -12,6 +12,7 @@
 #include "core/domain/member_name.h"
 #include "core/fleet/address.h"
 #include "core/i18n/msg/ctl.h"
+#include "core/i18n/say.h"
 #include "core/i18n/text.h"
 #include "core/staff/account.h"
 #include "core/staff/member.h"
@@ -62,8 +63,6 @@ struct hub_setup {
     struct member manager;
     bool has_staff, has_new_addresses, needs_restart, needs_backup;
 };
-
-#define TEXT(setup, ...) text_fmt(&(setup)->arena, (setup)->lang, __VA_ARGS__)
 
 static void print_message(const struct hub_setup *setup, enum msg msg)
 {
@@ -181,7 +180,7 @@ static int take_addresses(struct hub_setup *setup)
     if (stored.first[0] == '\0') {
         const char *guess = host_guess(&setup->arena);
         int wrong =
-            ask_if_missing(setup, ADDRESS, TEXT(setup, MSG_HUB_SETUP_ASK_ADDRESS, guess), guess);
+            ask_if_missing(setup, ADDRESS, say(setup, MSG_HUB_SETUP_ASK_ADDRESS, guess), guess);
         if (wrong != EXIT_SUCCESS) {
             return wrong;
         }
@@ -295,7 +294,7 @@ static int save_conf(struct hub_setup *setup)
         return ctl_fail(&program, "%s cannot be written: %s", service->conf_path,
                         status_text(status));
     }
-    puts(TEXT(setup, MSG_HUB_SETUP_SAVED, service->conf_path));
+    puts(say(setup, MSG_HUB_SETUP_SAVED, service->conf_path));
     return EXIT_SUCCESS;
 }
 
@@ -317,7 +316,7 @@ static int add_manager(struct hub_setup *setup)
             (void)code_print(code);
         }
         printf("\n%s\n    %s\n%s\n    %s\n",
-               TEXT(setup, MSG_HUB_SETUP_BADGE, manager->name, manager->id), code,
+               say(setup, MSG_HUB_SETUP_BADGE, manager->name, manager->id), code,
                text_get(setup->lang, MSG_HUB_SETUP_PIN), pin);
     }
     keys_wipe(code, sizeof code);
@@ -360,7 +359,7 @@ static int control(struct hub_setup *setup, const char *verb, const char *unit)
     }
     return hub_service_control(&setup->service, verb, unit)
                ? EXIT_SUCCESS
-               : fail(TEXT(setup, MSG_HUB_SETUP_UNIT_FAILED, unit));
+               : fail(say(setup, MSG_HUB_SETUP_UNIT_FAILED, unit));
 }
 
 static int start_hub(struct hub_setup *setup)
@@ -376,7 +375,7 @@ static int start_hub(struct hub_setup *setup)
     if (control(setup, setup->needs_restart ? "restart" : "start", UNIT_HUB) != EXIT_SUCCESS) {
         return EXIT_FAILED;
     }
-    puts(TEXT(setup, MSG_HUB_SETUP_RUNNING, setup->addresses.first));
+    puts(say(setup, MSG_HUB_SETUP_RUNNING, setup->addresses.first));
     return ctl_open(&setup->ctl, &program, setup->values[DB], CTL_MUST_EXIST, STORE_READ_ONLY);
 }
 
@@ -403,7 +402,7 @@ static int print_next_steps(struct hub_setup *setup)
     ctl_read_staff_page(&setup->ctl, &page);
     if (page.problem[0] != '\0') {
         return fail(arena_printf(&setup->arena, "%s %s",
-                                 TEXT(setup, MSG_DOCTOR_PAGE_OFF, page.problem),
+                                 say(setup, MSG_DOCTOR_PAGE_OFF, page.problem),
                                  text_get(setup->lang, MSG_DOCTOR_PAGE_DO)));
     }
     if (page.url[0] == '\0') {

@@ -7,6 +7,7 @@
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/privacy.h"
+#include "core/i18n/say.h"
 #include "core/staff/access.h"
 #include "core/staff/administration.h"
 #include "core/staff/member.h"
@@ -42,10 +43,10 @@ static const struct program program = {
 static void print_record(struct ledger_call *call, const struct rights_record *record)
 {
     const char *fate = text_word(call->lang, "rights_fate", rights_fate_word(record->fate));
-    const char *notes[] = {record->whose == WHOSE_UNSURE ? LT(call, MSG_RIGHTS_UNSURE) : NULL,
-                           record->whose == WHOSE_OTHERS ? LT(call, MSG_RIGHTS_OTHERS) : NULL,
-                           record->is_confidential ? LT(call, MSG_RIGHTS_SECRET_HELP) : NULL,
-                           record->is_posted ? LT(call, MSG_RIGHTS_POSTED) : NULL, fate};
+    const char *notes[] = {record->whose == WHOSE_UNSURE ? say(call, MSG_RIGHTS_UNSURE) : NULL,
+                           record->whose == WHOSE_OTHERS ? say(call, MSG_RIGHTS_OTHERS) : NULL,
+                           record->is_confidential ? say(call, MSG_RIGHTS_SECRET_HELP) : NULL,
+                           record->is_posted ? say(call, MSG_RIGHTS_POSTED) : NULL, fate};
     printf("%.*s  %s  %s%s  %s\n", MARK_LEN, record->id, rights_record_label(call, record),
            record->name, record->salutation, record->ticket);
     for (size_t i = 0; i < sizeof notes / sizeof notes[0]; i++) {
@@ -56,7 +57,7 @@ static void print_record(struct ledger_call *call, const struct rights_record *r
     for (size_t i = 0; i < record->devices_len; i++) {
         printf("          %s\n            --keep-devices %s: %s\n            %s: %s\n",
                record->devices[i].label, record->devices[i].code, record->devices[i].if_kept,
-               LT(call, MSG_RIGHTS_DEVICE_DETACH), LT(call, MSG_RIGHTS_DEVICE_DETACH_LINE));
+               say(call, MSG_RIGHTS_DEVICE_DETACH), say(call, MSG_RIGHTS_DEVICE_DETACH_LINE));
     }
 }
 
@@ -69,20 +70,20 @@ static void print_list(struct ledger_call *call, const struct rights_found *foun
         print_record(call, &found->records[i]);
     }
     if (found->n == 0) {
-        puts(LT(call, MSG_RIGHTS_NONE));
+        puts(say(call, MSG_RIGHTS_NONE));
     }
     for (size_t i = 0; i < found->residents_len; i++) {
         const struct rights_resident *one = &found->residents[i];
         printf("%s %s %s\n",
-               LT(call, one->is_as_contact ? MSG_RIGHTS_AS_CONTACT : MSG_RIGHTS_IN_REGISTER),
+               say(call, one->is_as_contact ? MSG_RIGHTS_AS_CONTACT : MSG_RIGHTS_IN_REGISTER),
                one->name, one->id);
     }
     if (found->elsewhere[0] != '\0') {
-        puts(LF(call, MSG_RIGHTS_ELSEWHERE, found->elsewhere));
+        puts(say(call, MSG_RIGHTS_ELSEWHERE, found->elsewhere));
     }
-    printf("\n%s\n", LT(call, MSG_RIGHTS_STAYS));
+    printf("\n%s\n", say(call, MSG_RIGHTS_STAYS));
     for (size_t i = 0; i < sizeof stays / sizeof stays[0]; i++) {
-        printf("- %s\n", LT(call, stays[i]));
+        printf("- %s\n", say(call, stays[i]));
     }
 }
 
@@ -130,7 +131,7 @@ static int copy(struct ledger_call *call, const struct rights_found *found)
     if (status != OK) {
         return ctl_fail(&program, "the copy cannot be recorded: %s", status_text(status));
     }
-    printf("%s\n%s\n", LT(call, MSG_RIGHTS_COPY_TITLE), rights_copy_heading(call));
+    printf("%s\n%s\n", say(call, MSG_RIGHTS_COPY_TITLE), rights_copy_heading(call));
     for (const struct rights_record *one = found->records; one < found->records + found->n; one++) {
         struct rights_line *lines = NULL;
         if (!one->is_chosen) {
@@ -142,7 +143,7 @@ static int copy(struct ledger_call *call, const struct rights_found *found)
                    lines[i].medium == MEDIUM_TEXT ? lines[i].text : "…");
         }
     }
-    printf("\n%s\n", LT(call, MSG_RIGHTS_COPY_FOOT));
+    printf("\n%s\n", say(call, MSG_RIGHTS_COPY_FOOT));
     return EXIT_SUCCESS;
 }
 
@@ -166,9 +167,9 @@ static int erase(struct ledger_call *call, const struct rights_found *found)
                         status == ERR_CONFLICT ? "one of the records cannot be erased yet"
                                                : status_text(status));
     }
-    puts(LF(call, MSG_RIGHTS_DONE, LN(call, (int64_t)erased.records)));
+    puts(say(call, MSG_RIGHTS_DONE, erased.records));
     if (erased.unended > 0) {
-        puts(LF(call, MSG_RIGHTS_UNENDED, LN(call, (int64_t)erased.unended)));
+        puts(say(call, MSG_RIGHTS_UNENDED, erased.unended));
     }
     for (size_t i = 0; i < found->records[0].devices_len; i++) {
         const char *detached = rights_tell_detached(call, found->records[0].devices[i].id);

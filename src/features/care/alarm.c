@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/alarms.h"
 #include "core/i18n/msg/care.h"
+#include "core/i18n/say.h"
 #include "core/store/internal.h"
 
 struct outline_part care_alarm_make_button(struct ledger_call *call, const struct care_case *one)
@@ -15,7 +16,7 @@ struct outline_part care_alarm_make_button(struct ledger_call *call, const struc
                                   .id = "care.raise",
                                   .icon = "whistle",
                                   .label =
-                                      LT(call, open != NULL ? MSG_CARE_RAISED : MSG_CARE_RAISE)};
+                                      say(call, open != NULL ? MSG_CARE_RAISED : MSG_CARE_RAISE)};
     if (open != NULL) {
         button.go = LP(call, "alarm/one/%s", open);
         return button;
@@ -30,7 +31,7 @@ struct outline_part care_alarm_make_button(struct ledger_call *call, const struc
                              text_get(LANG_EN, MSG_CARE_ALARM_WHAT), "where_zh", where[LANG_ZH],
                              "where_en", where[LANG_EN]);
     button.deed = ledger_deed(call, OP_WHISTLE, body, NULL, "alarm/one/" LEDGER_OP,
-                              LT(call, MSG_ALARM_WHISTLED));
+                              say(call, MSG_ALARM_WHISTLED));
     return button;
 }
 
@@ -47,17 +48,17 @@ bool care_page_help(struct ledger_call *call, const struct care_case *one)
         return false;
     }
     const char *alarm = care_find_whistle(call, one->file.person.id);
-    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CARE_HELP_ASK), LT(call, MSG_CARE_HELP_HINT));
+    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CARE_HELP_ASK), say(call, MSG_CARE_HELP_HINT));
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_CHOICE,
                          .id = "help.end",
-                         .label = LT(call, MSG_CARE_HELP_END),
+                         .label = say(call, MSG_CARE_HELP_END),
                          .deed = ledger_deed(call, OP_ALARM_CLOSE,
                                              json_pack("{ss ss}", "op", alarm, "result", "settled"),
-                                             NULL, call->page.up, LT(call, MSG_ALARM_CLOSED))});
+                                             NULL, call->page.up, say(call, MSG_ALARM_CLOSED))});
     ledger_add(call, (struct outline_part){.kind = OUTLINE_CHOICE,
                                            .id = "help.more",
-                                           .label = LT(call, MSG_CARE_HELP_MORE),
+                                           .label = say(call, MSG_CARE_HELP_MORE),
                                            .go = "alarm"});
     return true;
 }
@@ -107,8 +108,8 @@ void care_alarm_put_whereabouts(struct ledger_call *call, const char *person)
                                                .id = "care.whereabouts",
                                                .icon = "alert",
                                                .tone = OUTLINE_CAUTION,
-                                               .label = LF(call, MSG_CARE_RECORDED_AS, where),
-                                               .line = LT(call, MSG_CARE_GO_ANYWAY),
+                                               .label = say(call, MSG_CARE_RECORDED_AS, where),
+                                               .line = say(call, MSG_CARE_GO_ANYWAY),
                                                .is_personal = true});
     }
 }

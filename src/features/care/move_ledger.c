@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "core/store/body.h"
 #include "core/store/vault.h"
 #include "features/care/move_pages.h"
@@ -34,7 +35,7 @@ static size_t list_items(struct ledger_call *call, struct item **out)
 
 static const char *say_wait(struct ledger_call *call, int32_t days)
 {
-    return days > 0 ? LF(call, MSG_MOVE_WAITED, LN(call, days)) : LT(call, MSG_MOVE_WAITING);
+    return days > 0 ? say(call, MSG_MOVE_WAITED, days) : say(call, MSG_MOVE_WAITING);
 }
 
 static void put_item(struct ledger_call *call, const struct item *item)
@@ -51,8 +52,8 @@ static void put_item(struct ledger_call *call, const struct item *item)
                    .id = LP(call, "move.%s", move->person),
                    .label = arena_strdup(call->arena, row_text(sealed, "name")),
                    .line = care_join(call, station,
-                                     item->file.is_carried ? LT(call, MSG_CARE_CARRIED) : ""),
-                   .tag = is_declined ? LT(call, MSG_MOVE_DECLINED) : say_wait(call, days),
+                                     item->file.is_carried ? say(call, MSG_CARE_CARRIED) : ""),
+                   .tag = is_declined ? say(call, MSG_MOVE_DECLINED) : say_wait(call, days),
                    .tone = is_declined || care_move_is_late(move, call->now) ? OUTLINE_CAUTION
                                                                              : OUTLINE_INFO,
                    .go = LP(call, "moves/%s/%s", item->is_incoming ? "in" : "out", move->person),
@@ -63,20 +64,21 @@ static bool show_list(struct ledger_call *call)
 {
     struct item *items = NULL;
     size_t n = list_items(call, &items);
-    ledger_title(call, LT(call, MSG_MOVE_TITLE), LT(call, MSG_MOVE_LINE));
+    ledger_title(call, say(call, MSG_MOVE_TITLE), say(call, MSG_MOVE_LINE));
     for (int is_incoming = 1; is_incoming >= 0; is_incoming--) {
         for (size_t i = 0, shown = 0; i < n; i++) {
             if (items[i].is_incoming != is_incoming) {
                 continue;
             }
             if (shown++ == 0) {
-                ledger_heading(call, LT(call, is_incoming ? MSG_MOVE_INCOMING : MSG_MOVE_OUTGOING));
+                ledger_heading(call,
+                               say(call, is_incoming ? MSG_MOVE_INCOMING : MSG_MOVE_OUTGOING));
             }
             put_item(call, &items[i]);
         }
     }
     if (n == 0) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_MOVE_NONE), LT(call, MSG_MOVE_NONE_LINE));
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_MOVE_NONE), say(call, MSG_MOVE_NONE_LINE));
     }
     return true;
 }
@@ -108,8 +110,8 @@ static void offer(struct ledger_call *call)
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "ledger.moves",
                                                .icon = "swap",
-                                               .label = LT(call, MSG_MOVE_TITLE),
-                                               .line = LT(call, MSG_MOVE_LINE),
+                                               .label = say(call, MSG_MOVE_TITLE),
+                                               .line = say(call, MSG_MOVE_LINE),
                                                .go = "moves"});
     }
 }
@@ -149,17 +151,17 @@ static void remind_at(struct ledger_call *call, const char *station)
         }
     }
     if (incoming > 0) {
-        put_reminder(call, station, "incoming", LF(call, MSG_MOVE_INCOMING_N, LN(call, incoming)),
-                     carried > 0 ? LF(call, MSG_MOVE_CARRIED_N, LN(call, carried)) : NULL);
+        put_reminder(call, station, "incoming", say(call, MSG_MOVE_INCOMING_N, incoming),
+                     carried > 0 ? say(call, MSG_MOVE_CARRIED_N, carried) : NULL);
     }
     if (declined > 0) {
-        put_reminder(call, station, "declined", LF(call, MSG_MOVE_DECLINED_N, LN(call, declined)),
-                     LT(call, MSG_MOVE_DECLINED_LINE));
+        put_reminder(call, station, "declined", say(call, MSG_MOVE_DECLINED_N, declined),
+                     say(call, MSG_MOVE_DECLINED_LINE));
     }
     if (late > 0) {
         put_reminder(call, station, "unaccepted",
-                     LF(call, MSG_MOVE_LATE_N, LN(call, late), LN(call, CARE_MOVE_LATE_DAYS)),
-                     LT(call, MSG_MOVE_STAYS));
+                     say(call, MSG_MOVE_LATE_N, late, CARE_MOVE_LATE_DAYS),
+                     say(call, MSG_MOVE_STAYS));
     }
 }
 

@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "core/pages/form.h"
 #include "core/pages/privacy.h"
 #include "core/staff/member.h"
@@ -46,7 +47,7 @@ static bool open_arrival(struct ledger_call *call, struct arrival *out)
     out->origin = care_move_name_station(call->catalogue, out->move.origin, call->lang);
     privacy_set_title(call, out->details.name,
                       details_describe(&out->details, call->now, call->lang, call->arena),
-                      LT(call, MSG_MOVE_ACCEPT_TITLE));
+                      say(call, MSG_MOVE_ACCEPT_TITLE));
     return true;
 }
 
@@ -89,14 +90,14 @@ static void put_care(struct ledger_call *call, const struct arrival *arrival)
             anew[anew_len++] = text_in(due->kind->name, call->lang);
         }
     }
-    ledger_fact(call, LT(call, MSG_CARE_ESCAPE),
-                LT(call, arrival->file.is_carried ? MSG_CARE_CARRIED : MSG_CARE_CALLED));
-    ledger_fact(call, LT(call, MSG_MOVE_KINDS_GO_ON),
+    ledger_fact(call, say(call, MSG_CARE_ESCAPE),
+                say(call, arrival->file.is_carried ? MSG_CARE_CARRIED : MSG_CARE_CALLED));
+    ledger_fact(call, say(call, MSG_MOVE_KINDS_GO_ON),
                 text_join(call->arena, call->lang, going_on, going_on_len));
-    ledger_fact(call, LT(call, MSG_MOVE_KINDS_ANEW),
+    ledger_fact(call, say(call, MSG_MOVE_KINDS_ANEW),
                 text_join(call->arena, call->lang, anew, anew_len));
     if (going_on_len == 0) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_MOVE_KINDS_NONE), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_MOVE_KINDS_NONE), NULL);
     }
 }
 
@@ -117,7 +118,7 @@ static json_t *make_cares(const struct arrival *arrival)
 
 static void put_refusals(struct ledger_call *call, const char *person)
 {
-    ledger_heading(call, LT(call, MSG_MOVE_DECLINE_WHY));
+    ledger_heading(call, say(call, MSG_MOVE_DECLINE_WHY));
     for (size_t i = 0; i < CARE_MOVE_WHYS; i++) {
         json_t *body = json_pack("{ss ss}", "person", person, "why", care_move_whys[i]);
         ledger_add(call, (struct outline_part){
@@ -125,7 +126,7 @@ static void put_refusals(struct ledger_call *call, const char *person)
                              .id = LP(call, "decline.%s", care_move_whys[i]),
                              .label = text_word(call->lang, "move_why", care_move_whys[i]),
                              .deed = ledger_deed(call, OP_CARE_MOVE_END, body, NULL, "moves",
-                                                 LT(call, MSG_MOVE_DECLINE_SAID))});
+                                                 say(call, MSG_MOVE_DECLINE_SAID))});
     }
 }
 
@@ -143,12 +144,12 @@ bool care_move_show_in(struct ledger_call *call)
     bool has_alert = care_is_pressing(&arrival.standing);
     call->page.up = "moves";
     ledger_note(call, has_alert ? OUTLINE_WRONG : OUTLINE_INFO,
-                LF(call, has_alert ? MSG_MOVE_ALERT : MSG_MOVE_ACCEPT_LINE, arrival.origin), NULL);
-    ledger_fact(call, LT(call, MSG_CARE_PHONE), text_phone(call->arena, details->phone));
-    ledger_fact(call, LT(call, MSG_CARE_CONTACT),
+                say(call, has_alert ? MSG_MOVE_ALERT : MSG_MOVE_ACCEPT_LINE, arrival.origin), NULL);
+    ledger_fact(call, say(call, MSG_CARE_PHONE), text_phone(call->arena, details->phone));
+    ledger_fact(call, say(call, MSG_CARE_CONTACT),
                 care_join(call, details->contact, text_phone(call->arena, details->contact_phone)));
     care_move_put_facts(call, &arrival.move);
-    ledger_fact(call, LT(call, MSG_MOVE_LAST_SEEN),
+    ledger_fact(call, say(call, MSG_MOVE_LAST_SEEN),
                 care_move_say_last_seen(call, arrival.move.person));
     put_care(call, &arrival);
     ledger_tool(call, "move.decline", "close", MSG_MOVE_DECLINE,
@@ -157,7 +158,7 @@ bool care_move_show_in(struct ledger_call *call)
         ledger_add(call,
                    (struct outline_part){.kind = OUTLINE_MAIN,
                                          .id = "move.accept",
-                                         .label = LT(call, MSG_MOVE_ACCEPT),
+                                         .label = say(call, MSG_MOVE_ACCEPT),
                                          .go = LP(call, "moves/accept/%s", arrival.move.person)});
     }
     return true;
@@ -201,7 +202,7 @@ static const char *ask_steward(struct ledger_call *call, const struct estate *es
     return ledger_field(
         call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                                     .name = "steward",
-                                    .label = LT(call, MSG_CARE_STEWARD),
+                                    .label = say(call, MSG_CARE_STEWARD),
                                     .stored = suggested != NULL ? suggested : call->member->id,
                                     .is_default = true,
                                     .is_menu = true,
@@ -225,7 +226,7 @@ bool care_move_show_accept(struct ledger_call *call)
     const char *known = arena_strdup(call->arena, row_text(body, "person"));
     const char *steward = call->member->id;
     if (care_file_find(call->store, known, &own) && !own.is_over && own.steward[0] != '\0') {
-        ledger_fact(call, LT(call, MSG_CARE_STEWARD), ledger_member_name(call, own.steward));
+        ledger_fact(call, say(call, MSG_CARE_STEWARD), ledger_member_name(call, own.steward));
     } else {
         steward =
             ask_steward(call, catalogue_find_estate(call->catalogue, row_text(body, "estate")));
@@ -236,8 +237,8 @@ bool care_move_show_accept(struct ledger_call *call)
                                                "steward", steward, "cares", make_cares(&arrival)));
         deed = pick_save(call, body, &arrival.details,
                          LP(call, "care/file/%s", known[0] != '\0' ? known : LEDGER_OP),
-                         LT(call, MSG_MOVE_ACCEPTED));
+                         say(call, MSG_MOVE_ACCEPTED));
     }
-    ledger_submit(call, "move.save", LT(call, MSG_MOVE_ACCEPT_SAVE), deed);
+    ledger_submit(call, "move.save", say(call, MSG_MOVE_ACCEPT_SAVE), deed);
     return true;
 }

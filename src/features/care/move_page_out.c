@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/households.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "core/pages/form.h"
 #include "core/pages/privacy.h"
 #include "core/store/body.h"
@@ -36,8 +37,8 @@ static bool open_case(struct ledger_call *call, struct care_case *out)
     }
     *out = care_case_of(call, &file);
     care_case_open(call, out);
-    privacy_set_title(call, care_join(call, out->label, LT(call, MSG_MOVE_AWAY)), out->address,
-                      LT(call, MSG_MOVE_AWAY));
+    privacy_set_title(call, care_join(call, out->label, say(call, MSG_MOVE_AWAY)), out->address,
+                      say(call, MSG_MOVE_AWAY));
     return true;
 }
 
@@ -74,13 +75,13 @@ void care_move_put_facts(struct ledger_call *call, const struct care_move *move)
 {
     json_auto_t *sealed = ledger_open(call, move->op);
     ledger_fact(
-        call, LT(call, MSG_MOVE_NEW_ADDRESS),
+        call, say(call, MSG_MOVE_NEW_ADDRESS),
         care_join(call,
                   people_building_words(call->catalogue, call->lang, move->estate, 0, call->arena),
                   row_text(sealed, "address")));
-    ledger_fact(call, LT(call, MSG_MOVE_CONSENT),
+    ledger_fact(call, say(call, MSG_MOVE_CONSENT),
                 text_word(call->lang, "care_consent", move->consent));
-    ledger_fact(call, LT(call, MSG_MOVE_ASKED),
+    ledger_fact(call, say(call, MSG_MOVE_ASKED),
                 care_join(call, text_date_year(call->arena, call->lang, move->asked_at),
                           ledger_member_name(call, move->member)));
 }
@@ -90,12 +91,12 @@ static void put_state(struct ledger_call *call, const struct care_move *move)
     const char *station = name_station(call, move->station);
     const char *why = text_word(call->lang, "move_why", move->why);
     if (move->state == MOVE_WAITING) {
-        ledger_note(call, OUTLINE_CAUTION, LF(call, MSG_MOVE_WAITS_FOR, station),
-                    LT(call, MSG_MOVE_WAITS_LINE));
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_MOVE_WAITS_FOR, station),
+                    say(call, MSG_MOVE_WAITS_LINE));
     } else {
         ledger_note(call, OUTLINE_CAUTION,
-                    LF(call, MSG_MOVE_DECLINED_BY, station, why != NULL ? why : ""),
-                    LT(call, MSG_MOVE_DECLINED_LINE));
+                    say(call, MSG_MOVE_DECLINED_BY, station, why != NULL ? why : ""),
+                    say(call, MSG_MOVE_DECLINED_LINE));
     }
 }
 
@@ -117,7 +118,7 @@ static void put_old_assessment(struct ledger_call *call, const struct care_case 
             names[n++] = text_in(*name, call->lang);
         }
     }
-    ledger_fact(call, LT(call, MSG_MOVE_OLD_ASSESSMENT),
+    ledger_fact(call, say(call, MSG_MOVE_OLD_ASSESSMENT),
                 text_join(call->arena, call->lang, names, n));
 }
 
@@ -128,16 +129,16 @@ void care_move_put_note(struct ledger_call *call, const struct care_case *one)
         put_state(call, &move);
     } else if (move.state == MOVE_ACCEPTED) {
         ledger_note(call, OUTLINE_INFO,
-                    LF(call, MSG_MOVE_WENT_TO, name_station(call, move.station)),
+                    say(call, MSG_MOVE_WENT_TO, name_station(call, move.station)),
                     text_date_year(call->arena, call->lang, move.answered_at));
     }
     if (care_move_find_arrival(call->store, one->file.person.id, &move)) {
         const char *seen = care_move_say_last_seen(call, move.person);
         ledger_note(call, OUTLINE_INFO,
-                    LF(call, MSG_MOVE_CAME_FROM,
-                       text_date_year(call->arena, call->lang, move.answered_at),
-                       name_station(call, move.origin)),
-                    seen[0] != '\0' ? LF(call, MSG_MOVE_LAST_SEEN_THERE, seen) : NULL);
+                    say(call, MSG_MOVE_CAME_FROM,
+                        text_date_year(call->arena, call->lang, move.answered_at),
+                        name_station(call, move.origin)),
+                    seen[0] != '\0' ? say(call, MSG_MOVE_LAST_SEEN_THERE, seen) : NULL);
         put_old_assessment(call, one, &move);
     }
 }
@@ -151,23 +152,23 @@ static void put_open_move(struct ledger_call *call, const struct care_case *one,
                (struct outline_part){.kind = OUTLINE_TOOL,
                                      .id = "move.withdraw",
                                      .icon = "undo",
-                                     .label = LT(call, MSG_MOVE_WITHDRAW),
+                                     .label = say(call, MSG_MOVE_WITHDRAW),
                                      .deed = ledger_deed(call, OP_CARE_MOVE_END, care_body(one),
                                                          NULL, care_path(call, "file", one),
-                                                         LT(call, MSG_MOVE_WITHDRAWN))});
+                                                         say(call, MSG_MOVE_WITHDRAWN))});
 }
 
 static void offer_new_address(struct ledger_call *call, const struct care_case *one)
 {
     if (!people_may(call, one->file.person.grid)) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_NEW_ADDRESS_ASK_MANAGER), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_NEW_ADDRESS_ASK_MANAGER), NULL);
     } else if (one->details != NULL) {
         ledger_add(call,
                    (struct outline_part){.kind = OUTLINE_ROW,
                                          .id = "move.here",
                                          .icon = "home",
-                                         .label = LT(call, MSG_NEW_ADDRESS_HERE),
-                                         .line = LT(call, MSG_NEW_ADDRESS_HERE_LINE),
+                                         .label = say(call, MSG_NEW_ADDRESS_HERE),
+                                         .line = say(call, MSG_NEW_ADDRESS_HERE_LINE),
                                          .go = LP(call, "people/move/%s", one->file.person.id)});
     }
 }
@@ -176,13 +177,13 @@ static void offer_transfer(struct ledger_call *call, const struct care_case *one
 {
     struct ledger_option *estates = NULL;
     if (call->keys == NULL) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_MOVE_ASK_OFFLINE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_MOVE_ASK_OFFLINE), NULL);
     } else if (list_estates(call, &estates) > 0) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "move.ask",
                                                .icon = "send",
-                                               .label = LT(call, MSG_MOVE_ASK),
-                                               .line = LT(call, MSG_MOVE_ASK_LINE),
+                                               .label = say(call, MSG_MOVE_ASK),
+                                               .line = say(call, MSG_MOVE_ASK_LINE),
                                                .go = make_path(call, "ask", one)});
     }
 }
@@ -199,12 +200,12 @@ bool care_move_put_choice(struct ledger_call *call, const struct care_case *one)
     offer_new_address(call, one);
     offer_transfer(call, one);
     if (care_is_pressing(&one->standing)) {
-        ledger_note(call, OUTLINE_WRONG, LT(call, MSG_MOVE_ENDS_ALERT), NULL);
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_MOVE_ENDS_ALERT), NULL);
     }
     (void)care_note_follow_up(call, one);
-    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_MOVE_ENDS), LT(call, MSG_MOVE_ENDS_LINE));
+    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_MOVE_ENDS), say(call, MSG_MOVE_ENDS_LINE));
     if (one->file.is_carried) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_MOVE_ENDS_CARRIED), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_MOVE_ENDS_CARRIED), NULL);
     }
     return true;
 }
@@ -224,7 +225,7 @@ static void put_housemates(struct ledger_call *call, const struct person *person
             continue;
         }
         if (n++ == 0) {
-            ledger_heading(call, LT(call, MSG_MOVE_HOUSEMATE));
+            ledger_heading(call, say(call, MSG_MOVE_HOUSEMATE));
         }
         pick_row(call, &all.all[i], "moves/out");
     }
@@ -251,11 +252,11 @@ bool care_move_show_out(struct ledger_call *call)
                   json_pack("{ss ss}", "person", person->id, "state",
                             person_state_word(PERSON_MOVED)),
                   NULL, LP(call, PEOPLE_PERSON "/%s", person->id),
-                  LF(call, MSG_PEOPLE_STATE_SAID, people_state_words(PERSON_MOVED, call->lang)))
+                  say(call, MSG_PEOPLE_STATE_SAID, people_state_words(PERSON_MOVED, call->lang)))
             : care_entry_deed(call, &one, CARE_BY_VISIT, CARE_MOVED, 0, NULL, call->page.up);
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                            .id = "move.end",
-                                           .label = LT(call, MSG_MOVE_END),
+                                           .label = say(call, MSG_MOVE_END),
                                            .is_aside = true,
                                            .deed = deed});
     return true;
@@ -271,7 +272,7 @@ static const char *ask_consent(struct ledger_call *call)
     }
     return ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                                                     .name = "consent",
-                                                    .label = LT(call, MSG_MOVE_CONSENT),
+                                                    .label = say(call, MSG_MOVE_CONSENT),
                                                     .width = 4,
                                                     .options = options,
                                                     .options_len = CARE_CONSENTS});
@@ -291,12 +292,13 @@ bool care_move_show_ask(struct ledger_call *call)
     }
     call->page.up = make_path(call, "out", &one);
     ledger_form(call, MSG_MOVE_TITLE, make_path(call, "ask", &one));
-    ledger_note(call, OUTLINE_INFO, LT(call, MSG_MOVE_ASK_WHAT), LT(call, MSG_MOVE_ASK_WHAT_LINE));
+    ledger_note(call, OUTLINE_INFO, say(call, MSG_MOVE_ASK_WHAT),
+                say(call, MSG_MOVE_ASK_WHAT_LINE));
     const struct estate *estate = catalogue_find_estate(
         call->catalogue,
         ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                                                  .name = "estate",
-                                                 .label = LT(call, MSG_MOVE_ESTATE),
+                                                 .label = say(call, MSG_MOVE_ESTATE),
                                                  .is_menu = true,
                                                  .width = 2,
                                                  .options = estates,
@@ -304,8 +306,8 @@ bool care_move_show_ask(struct ledger_call *call)
     const char *address =
         ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_TEXT,
                                                  .name = "address",
-                                                 .label = LT(call, MSG_MOVE_ADDRESS),
-                                                 .hint = LT(call, MSG_MOVE_ADDRESS_HINT),
+                                                 .label = say(call, MSG_MOVE_ADDRESS),
+                                                 .hint = say(call, MSG_MOVE_ADDRESS_HINT),
                                                  .most = ADDRESS_MOST,
                                                  .width = 2,
                                                  .is_optional = true,
@@ -317,9 +319,9 @@ bool care_move_show_ask(struct ledger_call *call)
                            json_pack("{ss ss ss ss}", "person", one.file.person.id, "to",
                                      estate->station, "estate", estate->id, "consent", consent),
                            address[0] != '\0' ? json_pack("{ss}", "address", address) : NULL,
-                           call->page.up, LT(call, MSG_MOVE_SENT));
+                           call->page.up, say(call, MSG_MOVE_SENT));
         deed->erase_days = PEOPLE_ERASE_DAYS;
     }
-    ledger_submit(call, "move.send", LT(call, MSG_MOVE_SEND), deed);
+    ledger_submit(call, "move.send", say(call, MSG_MOVE_SEND), deed);
     return true;
 }

@@ -7,6 +7,7 @@
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/households.h"
 #include "core/i18n/msg/requests.h"
+#include "core/i18n/say.h"
 #include "core/store/internal.h"
 #include "features/care/alarm.h"
 
@@ -28,8 +29,8 @@ static enum msg name_cause(const struct care_standing *standing, enum care_alert
 
 const char *care_alert_words(struct ledger_call *call, const struct care_standing *standing)
 {
-    return LT(call,
-              standing->knocked_at != 0 ? MSG_FOLLOW_DOOR : name_cause(standing, standing->alert));
+    return say(call,
+               standing->knocked_at != 0 ? MSG_FOLLOW_DOOR : name_cause(standing, standing->alert));
 }
 
 static const char *advise(struct ledger_call *call, const struct care_case *one)
@@ -37,21 +38,21 @@ static const char *advise(struct ledger_call *call, const struct care_case *one)
     const struct care_standing *standing = &one->standing;
     instant due_at = standing->knocked_at + CARE_DOOR_MINUTES * (instant)MINUTE_S;
     if (standing->knocked_at != 0) {
-        const char *advice = call->now < due_at
-                                 ? LF(call, MSG_FOLLOW_DOOR_ADVICE, text_clock(call->arena, due_at))
-                                 : LF(call, MSG_FOLLOW_DOOR_LATE,
-                                      text_moment(call->arena, call->lang, due_at, call->now));
+        const char *advice =
+            call->now < due_at ? say(call, MSG_FOLLOW_DOOR_ADVICE, text_clock(call->arena, due_at))
+                               : say(call, MSG_FOLLOW_DOOR_LATE,
+                                     text_moment(call->arena, call->lang, due_at, call->now));
         return one->details == NULL && call->keys != NULL
-                   ? LF(call, MSG_CARE_TAKE_FOR_FAMILY, advice)
+                   ? say(call, MSG_CARE_TAKE_FOR_FAMILY, advice)
                    : advice;
     }
     if (one->details != NULL && is_unconfirmed(standing, standing->alert)) {
-        return LT(call, MSG_CARE_UNCONFIRMED_ADVICE);
+        return say(call, MSG_CARE_UNCONFIRMED_ADVICE);
     }
     if (one->details != NULL) {
-        return LT(call, MSG_CARE_GO_AND_TELL);
+        return say(call, MSG_CARE_GO_AND_TELL);
     }
-    return LT(call, call->keys != NULL ? MSG_CARE_TAKE_FOR_DOOR : MSG_CARE_ASK_STEWARD);
+    return say(call, call->keys != NULL ? MSG_CARE_TAKE_FOR_DOOR : MSG_CARE_ASK_STEWARD);
 }
 
 static const char *add_whereabouts(struct ledger_call *call, const struct care_case *one,
@@ -64,23 +65,23 @@ static const char *add_whereabouts(struct ledger_call *call, const struct care_c
 struct care_case_words care_describe_case(struct ledger_call *call, const struct care_case *one)
 {
     const struct care_standing *standing = &one->standing;
-    struct care_case_words words = {"", "", "", LT(call, MSG_CARE_HAS_NEWS), ""};
+    struct care_case_words words = {"", "", "", say(call, MSG_CARE_HAS_NEWS), ""};
     if (standing->alert == CARE_CALM) {
         if (standing->failed_on != 0) {
             struct care_follow_up failed = care_describe_follow_up(call, one, CARE_CONCERN_FAILED);
             words.state = words.causes = failed.what;
             words.advice = failed.advice;
         } else if (care_is_unreached(&one->file, standing)) {
-            words.state = words.causes = LT(call, MSG_CARE_TAG_FAILED);
-            words.advice = LT(call, MSG_CARE_FAILED_LINE);
+            words.state = words.causes = say(call, MSG_CARE_TAG_FAILED);
+            words.advice = say(call, MSG_CARE_FAILED_LINE);
         }
         words.state = add_whereabouts(call, one, words.state);
         return words;
     }
-    words.causes = standing->knocked_at != 0 ? LT(call, MSG_FOLLOW_DOOR) : "";
+    words.causes = standing->knocked_at != 0 ? say(call, MSG_FOLLOW_DOOR) : "";
     for (enum care_alert cause = 0; cause < CARE_ALERT_COUNT; cause++) {
         if ((standing->causes >> cause & 1U) != 0) {
-            words.causes = care_join(call, words.causes, LT(call, name_cause(standing, cause)));
+            words.causes = care_join(call, words.causes, say(call, name_cause(standing, cause)));
         }
     }
     words.causes = add_whereabouts(call, one, words.causes);
@@ -89,12 +90,12 @@ struct care_case_words care_describe_case(struct ledger_call *call, const struct
     if (standing->taken_until != 0) {
         bool is_taker = str_equal(standing->taker, call->member->id);
         words.taking =
-            LF(call, MSG_CARE_TAKEN_UNTIL, taker, text_clock(call->arena, standing->taken_until));
-        words.take = LT(call, is_taker ? MSG_FOLLOW_STILL_GOING : MSG_ALARM_TAKE_INSTEAD);
+            say(call, MSG_CARE_TAKEN_UNTIL, taker, text_clock(call->arena, standing->taken_until));
+        words.take = say(call, is_taker ? MSG_FOLLOW_STILL_GOING : MSG_ALARM_TAKE_INSTEAD);
     } else {
         words.taking =
-            standing->is_dropped ? LF(call, MSG_CARE_DROPPED, taker) : LT(call, MSG_CARE_UNTAKEN);
-        words.take = LT(call, MSG_ALARM_TAKE);
+            standing->is_dropped ? say(call, MSG_CARE_DROPPED, taker) : say(call, MSG_CARE_UNTAKEN);
+        words.take = say(call, MSG_ALARM_TAKE);
     }
     words.state = care_join(call, words.causes, words.taking);
     return words;
@@ -139,7 +140,7 @@ static void put_phone(struct ledger_call *call, enum msg label, const char *name
     if (line[0] != '\0') {
         ledger_add(call,
                    (struct outline_part){.kind = OUTLINE_FACT,
-                                         .label = LT(call, label),
+                                         .label = say(call, label),
                                          .line = line,
                                          .tag = call->is_browser && phone[0] != '\0' ? phone : NULL,
                                          .is_personal = true});
@@ -156,7 +157,7 @@ void care_put_phones(struct ledger_call *call, const struct care_case *one)
         put_phone(call,
                   one->may || details->contact[0] != '\0' ? MSG_CARE_CONTACT
                                                           : MSG_FAMILY_PHONE_LABEL,
-                  lacks_family ? LT(call, MSG_FOLLOW_NO_FAMILY) : details->contact,
+                  lacks_family ? say(call, MSG_FOLLOW_NO_FAMILY) : details->contact,
                   details->contact_phone);
     }
 }
@@ -187,7 +188,7 @@ static void put_reports(struct ledger_call *call, const struct care_case *one)
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_ROW,
                              .id = LP(call, "case.report.%d", n),
-                             .label = LT(call, MSG_WARDEN_ANNOUNCE_DOOR),
+                             .label = say(call, MSG_WARDEN_ANNOUNCE_DOOR),
                              .go = LP(call, LEDGER_TO_MATTER "%s", query_text(query, 0))});
     }
 }
@@ -203,9 +204,9 @@ bool care_put_case(struct ledger_call *call, const struct care_case *one)
     }
     put_reports(call, one);
     care_put_phones(call, one);
-    ledger_fact(call, LT(call, MSG_CARE_STEWARD),
+    ledger_fact(call, say(call, MSG_CARE_STEWARD),
                 is_alert ? ledger_member_name(call, one->file.steward) : NULL);
-    ledger_fact(call, LT(call, MSG_CARE_LAST_CONTACT),
+    ledger_fact(call, say(call, MSG_CARE_LAST_CONTACT),
                 one->may ? care_say_last_contact(call, one) : NULL);
     if (is_alert ? care_find_whistle(call, one->file.person.id) != NULL
                  : one->standing.failed_on != 0) {

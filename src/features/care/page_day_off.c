@@ -6,6 +6,7 @@
 #include "core/i18n/msg/alarms.h"
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/households.h"
+#include "core/i18n/say.h"
 #include "core/store/database/colleagues.h"
 #include "features/publishing/page_edit.h"
 #include "lib/db/rehearsal.h"
@@ -66,8 +67,8 @@ static void put_duty_choice(struct ledger_call *call)
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_ROW,
                              .icon = "users",
-                             .label = LT(call, is_on ? MSG_CARE_DUTY_ON : MSG_CARE_DUTY_ASK),
-                             .line = LT(call, MSG_CARE_DUTY_HINT)});
+                             .label = say(call, is_on ? MSG_CARE_DUTY_ON : MSG_CARE_DUTY_ASK),
+                             .line = say(call, MSG_CARE_DUTY_HINT)});
     }
     if (may) {
         struct page_edit edit = page_edit_begin(call);
@@ -77,9 +78,9 @@ static void put_duty_choice(struct ledger_call *call)
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_BUTTON,
                              .id = "care.duty_calls",
-                             .label = LT(call, is_on ? MSG_CARE_DUTY_STOP : MSG_CARE_DUTY_BEGIN),
+                             .label = say(call, is_on ? MSG_CARE_DUTY_STOP : MSG_CARE_DUTY_BEGIN),
                              .deed = page_edit_publish(call, page_edit_end(&edit), NULL,
-                                                       LT(call, MSG_ALARM_NOTED))});
+                                                       say(call, MSG_ALARM_NOTED))});
     }
 }
 
@@ -89,10 +90,10 @@ void care_day_off_ask(struct ledger_call *call, const struct care_case *one)
     if (next.due_at == 0) {
         return;
     }
-    ledger_heading(call, LT(call, MSG_DAY_OFF_TITLE));
+    ledger_heading(call, say(call, MSG_DAY_OFF_TITLE));
     if (next.as == CARE_AS_STEWARD && !one->plan->has_duty_calls) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_DAY_OFF_ASK),
-                    LF(call, MSG_DAY_OFF_ASK_LINE, say_time(call, next.due_at)));
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_DAY_OFF_ASK),
+                    say(call, MSG_DAY_OFF_ASK_LINE, say_time(call, next.due_at)));
     }
     put_duty_choice(call);
     struct colleagues staff = colleagues_read(call->store, call->arena);
@@ -106,13 +107,13 @@ void care_day_off_ask(struct ledger_call *call, const struct care_case *one)
                                    .icon = "phone",
                                    .label = member->name};
         if (next.as == CARE_AS_CHOSEN && str_equal(member->id, next.member)) {
-            row.tag = LT(call, MSG_DAY_OFF_CHOSEN);
+            row.tag = say(call, MSG_DAY_OFF_CHOSEN);
         } else {
             json_t *body = json_pack("{ss ss ss}", "person", one->file.person.id, "care",
                                      care_due_by(&one->standing, CARE_BY_CALL)->kind->id, "caller",
                                      member->id);
             row.deed = ledger_deed(call, OP_CARE_BEGIN, body, NULL, NULL,
-                                   LF(call, MSG_DAY_OFF_CALLER_IS, member->name));
+                                   say(call, MSG_DAY_OFF_CALLER_IS, member->name));
         }
         ledger_add(call, row);
     }
@@ -169,9 +170,9 @@ static const char *say_own(struct ledger_call *call, struct care_cases cases)
         return NULL;
     }
     if (day_of_instant(first_at - 1) == day_of_instant(call->now)) {
-        return LF(call, MSG_CARE_CALLS_TODAY, LN(call, n), text_clock(call->arena, first_at));
+        return say(call, MSG_CARE_CALLS_TODAY, n, text_clock(call->arena, first_at));
     }
-    return LF(call, MSG_DAY_OFF_DUE_N, LN(call, n), say_time(call, first_at));
+    return say(call, MSG_DAY_OFF_DUE_N, n, say_time(call, first_at));
 }
 
 void care_day_off_remind(struct ledger_call *call, struct care_cases cases)
@@ -191,10 +192,10 @@ void care_day_off_remind(struct ledger_call *call, struct care_cases cases)
         put_reminder(call, "care.off", own);
     }
     if (passed > 0) {
-        put_reminder(call, "care.passed", LF(call, MSG_CARE_PASSED_N, LN(call, passed)));
+        put_reminder(call, "care.passed", say(call, MSG_CARE_PASSED_N, passed));
     }
     if (open > 0) {
-        put_reminder(call, "care.off_open", LF(call, MSG_DAY_OFF_OPEN_N, LN(call, open)));
+        put_reminder(call, "care.off_open", say(call, MSG_DAY_OFF_OPEN_N, open));
     }
 }
 
@@ -216,8 +217,8 @@ static void put_today(struct ledger_call *call, struct care_case *one)
     const char *heir = one->owed[CARE_BY_CALL].member;
     const char *passed = "";
     if (is_due && has_passed_on(call, one)) {
-        passed = heir[0] != '\0' ? LF(call, MSG_CARE_PASSED_TO, ledger_member_name(call, heir))
-                                 : LT(call, MSG_CARE_NO_STEWARD);
+        passed = heir[0] != '\0' ? say(call, MSG_CARE_PASSED_TO, ledger_member_name(call, heir))
+                                 : say(call, MSG_CARE_NO_STEWARD);
     }
     care_case_open(call, one);
     const char *tag;
@@ -226,7 +227,7 @@ static void put_today(struct ledger_call *call, struct care_case *one)
         tag = care_alert_words(call, &one->standing);
         tone = OUTLINE_WRONG;
     } else if (is_due) {
-        tag = LT(call, MSG_CARE_TO_CALL);
+        tag = say(call, MSG_CARE_TO_CALL);
         tone = OUTLINE_CAUTION;
     } else {
         tag = care_result_words(call, latest->way, latest->result);
@@ -265,7 +266,7 @@ static void put_next(struct ledger_call *call, struct care_case *one, const stru
     if (next->as != CARE_AS_ON_DUTY) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
                                                .id = LP(call, "choose.%d", number),
-                                               .label = LT(call, MSG_DAY_OFF_CHOOSE),
+                                               .label = say(call, MSG_DAY_OFF_CHOOSE),
                                                .go = care_path(call, "kinds", one)});
     }
 }
@@ -274,7 +275,7 @@ static void put_callers(struct ledger_call *call, struct care_cases cases, bool 
 {
     const struct care_owed *next = list_next(call, cases, LISTED_DAYS, false);
     size_t shown = 0;
-    ledger_heading(call, LT(call, MSG_DAY_OFF_ASK));
+    ledger_heading(call, say(call, MSG_DAY_OFF_ASK));
     put_duty_choice(call);
     for (size_t i = 0; i < cases.n; i++) {
         if (next[i].due_at != 0 && cases.all[i].may) {
@@ -283,7 +284,7 @@ static void put_callers(struct ledger_call *call, struct care_cases cases, bool 
         }
     }
     if (shown == 0 && !has_own) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_DAY_OFF_NONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_DAY_OFF_NONE), NULL);
     }
 }
 
@@ -340,15 +341,15 @@ bool care_page_day_off(struct ledger_call *call)
                     (one->standing.alert != CARE_CALM ||
                      care_due_by(&one->standing, CARE_BY_CALL)->day <= day_of_instant(call->now)));
     }
-    ledger_title(call, LT(call, MSG_DAY_OFF_TITLE), NULL);
+    ledger_title(call, say(call, MSG_DAY_OFF_TITLE), NULL);
     call->page.up = has_files ? "care" : LEDGER_TO_DESK;
     if (has_today && !has_open) {
-        ledger_note(call, OUTLINE_GOOD, LT(call, MSG_CARE_CALLS_DONE), NULL);
+        ledger_note(call, OUTLINE_GOOD, say(call, MSG_CARE_CALLS_DONE), NULL);
     } else if (own != NULL && !has_passed) {
         ledger_note(call, OUTLINE_INFO, own,
-                    has_today || has_files ? NULL : LT(call, MSG_CARE_CALLS_ON_WEB));
+                    has_today || has_files ? NULL : say(call, MSG_CARE_CALLS_ON_WEB));
     } else if (!has_today && !has_files) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_CARE_NONE_DUE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_CARE_NONE_DUE), NULL);
     }
     cases = cut_page(call, cases);
     for (struct care_case *one = cases.all; one < cases.all + cases.n; one++) {

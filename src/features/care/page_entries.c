@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/neighbours.h"
+#include "core/i18n/say.h"
 #include "core/pages/row.h"
 #include "core/store/internal.h"
 #include "lib/db/columns.h"
@@ -83,7 +84,7 @@ static struct ledger_deed *make_undo(struct ledger_call *call, const struct care
 {
     json_t *body = json_pack("{ss ss si si}", "person", one->file.person.id, "op", entry->id,
                              "restores", 1, "keeps", 1);
-    return ledger_deed(call, OP_CARE_UNDO, body, NULL, then, LT(call, MSG_CARE_UNDONE));
+    return ledger_deed(call, OP_CARE_UNDO, body, NULL, then, say(call, MSG_CARE_UNDONE));
 }
 
 /* A member corrects her own slip of today without a question. */
@@ -92,7 +93,7 @@ static void put_undo(struct ledger_call *call, const struct care_case *one,
 {
     struct outline_part button = {.kind = OUTLINE_BUTTON,
                                   .id = LP(call, "undo.%d", number),
-                                  .label = LT(call, MSG_CARE_UNDO),
+                                  .label = say(call, MSG_CARE_UNDO),
                                   .is_personal = true};
     if (str_equal(entry->by, call->member->id) &&
         day_of_instant(entry->at) == day_of_instant(call->now)) {
@@ -115,8 +116,8 @@ static const char *say_undoing(struct ledger_call *call, const struct entry *ent
         call->store->db, "SELECT coalesce(body ->> 'by', ''), judged_at FROM op WHERE id = ?1", "b",
         id.bytes, sizeof id.bytes);
     while (query_next(row)) {
-        text = LF(call, MSG_CARE_UNDONE_BY, ledger_member_name(call, query_text(row, 0)),
-                  care_day_words(call, day_of_instant(query_int(row, 1))));
+        text = say(call, MSG_CARE_UNDONE_BY, ledger_member_name(call, query_text(row, 0)),
+                   care_day_words(call, day_of_instant(query_int(row, 1))));
     }
     return text;
 }
@@ -129,9 +130,9 @@ static void put_restore(struct ledger_call *call, const struct care_case *one,
         ledger_add(call,
                    (struct outline_part){.kind = OUTLINE_BUTTON,
                                          .id = LP(call, "restore.%d", number),
-                                         .label = LT(call, MSG_CARE_RESTORE),
+                                         .label = say(call, MSG_CARE_RESTORE),
                                          .deed = ledger_deed(call, OP_CARE_RESTORE, body, NULL,
-                                                             NULL, LT(call, MSG_CARE_RESTORED)),
+                                                             NULL, say(call, MSG_CARE_RESTORED)),
                                          .is_personal = true});
     }
 }
@@ -140,7 +141,7 @@ static void put_entry(struct ledger_call *call, const struct entry *entry, bool 
 {
     bool is_undone = entry->undone[0] != '\0';
     const char *label =
-        is_undone ? care_join(call, LT(call, MSG_CARE_IS_UNDONE), entry->label) : entry->label;
+        is_undone ? care_join(call, say(call, MSG_CARE_IS_UNDONE), entry->label) : entry->label;
     ledger_add(call,
                (struct outline_part){.kind = OUTLINE_ROW, .label = label, .is_personal = true});
     ledger_value(call, entry->way);
@@ -166,7 +167,7 @@ void care_put_entries(struct ledger_call *call, const struct care_case *one, int
             continue;
         }
         if (counted + undone == 0) {
-            ledger_heading(call, LT(call, MSG_CARE_ENTRIES));
+            ledger_heading(call, say(call, MSG_CARE_ENTRIES));
             ROW_HEADS(call, MSG_CARE_RESULT, MSG_CARE_HOW, MSG_RECAP_BY);
             if (with_notes) {
                 ROW_HEADS(call, MSG_CARE_FOUND);
@@ -198,7 +199,7 @@ void care_put_own_results(struct ledger_call *call, struct care_cases cases)
                 continue;
             }
             if (n++ == 0) {
-                ledger_heading(call, LT(call, MSG_CARE_OWN_RESULTS));
+                ledger_heading(call, say(call, MSG_CARE_OWN_RESULTS));
             }
             ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                    .label = people_number_words(
@@ -218,17 +219,17 @@ bool care_page_undo(struct ledger_call *call, const struct care_case *one)
         return false;
     }
     call->page.up = one->may ? call->page.up : "care/alerts";
-    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CARE_UNDO_ASK),
-                LF(call, MSG_CARE_UNDO_HINT, LN(call, CARE_UNDONE_DAYS)));
-    ledger_fact(call, LT(call, MSG_CARE_RESULT), care_join(call, entry.label, entry.way));
-    ledger_fact(call, LT(call, MSG_RECAP_BY),
+    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CARE_UNDO_ASK),
+                say(call, MSG_CARE_UNDO_HINT, CARE_UNDONE_DAYS));
+    ledger_fact(call, say(call, MSG_CARE_RESULT), care_join(call, entry.label, entry.way));
+    ledger_fact(call, say(call, MSG_RECAP_BY),
                 entry.by[0] != '\0' ? ledger_member_name(call, entry.by) : NULL);
     if (one->may && care_has_looked(call, one)) {
-        ledger_fact(call, LT(call, MSG_CARE_FOUND), care_read_notes(call, entry.op));
+        ledger_fact(call, say(call, MSG_CARE_FOUND), care_read_notes(call, entry.op));
     }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                            .id = "care.undo",
-                                           .label = LT(call, MSG_CARE_UNDO),
+                                           .label = say(call, MSG_CARE_UNDO),
                                            .deed = make_undo(call, one, &entry, call->page.up)});
     return true;
 }

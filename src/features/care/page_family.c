@@ -4,6 +4,7 @@
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/households.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "core/pages/form.h"
 #include "features/residents/details.h"
 #include "features/residents/pick.h"
@@ -36,13 +37,13 @@ struct ledger_deed *care_family_add_field(struct ledger_call *call, const struct
         return NULL;
     }
     if (!phone_dial(typed, phone)) {
-        ledger_field_error(call, field.name, LT(call, MSG_PEOPLE_BAD_PHONE));
+        ledger_field_error(call, field.name, say(call, MSG_PEOPLE_BAD_PHONE));
         return NULL;
     }
     details.contact_phone = phone;
     const struct estate estate = {.id = person->estate, .station = person->station};
     return pick_save(call, resident_body(&estate, person->building, person->household, person),
-                     &details, call->page.up, LT(call, MSG_PEOPLE_SAVED));
+                     &details, call->page.up, say(call, MSG_PEOPLE_SAVED));
 }
 
 static struct ledger_deed *ask(struct ledger_call *call, const struct care_case *one,
@@ -52,8 +53,8 @@ static struct ledger_deed *ask(struct ledger_call *call, const struct care_case 
     return care_family_add_field(
         call, one,
         (struct ledger_field){.name = "contact_phone",
-                              .label = LT(call, MSG_FAMILY_PHONE_LABEL),
-                              .hint = is_optional ? LT(call, MSG_FAMILY_PHONE_HINT) : NULL,
+                              .label = say(call, MSG_FAMILY_PHONE_LABEL),
+                              .hint = is_optional ? say(call, MSG_FAMILY_PHONE_HINT) : NULL,
                               .is_optional = is_optional});
 }
 
@@ -76,6 +77,6 @@ bool care_page_family(struct ledger_call *call, const struct care_case *one)
         return false;
     }
     call->page.up = care_path(call, one->file.is_over ? "new" : "file", one);
-    ledger_submit(call, "care.save", LT(call, MSG_CARE_SAVE), ask(call, one, false));
+    ledger_submit(call, "care.save", say(call, MSG_CARE_SAVE), ask(call, one, false));
     return true;
 }

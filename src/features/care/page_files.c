@@ -8,6 +8,7 @@
 #include "core/i18n/msg/neighbours.h"
 #include "core/i18n/msg/register.h"
 #include "core/i18n/msg/tables.h"
+#include "core/i18n/say.h"
 #include "core/pages/row.h"
 #include "features/residents/pages.h"
 
@@ -21,12 +22,12 @@ static void put_columns(struct ledger_call *call, const struct care_case *one,
     const char *steward = "";
     if (!one->file.is_over) {
         steward = one->file.steward[0] != '\0' ? ledger_member_name(call, one->file.steward)
-                                               : LT(call, MSG_CARE_NO_STEWARD);
+                                               : say(call, MSG_CARE_NO_STEWARD);
     }
     care_table_add(call, one, row, (struct outline_part){.label = steward},
                    text_join(call->arena, call->lang, names, one->standing.dues_len));
     if (!one->file.is_over) {
-        row_add_opener(call, &row, "steward", LT(call, MSG_CARE_CHANGE_STEWARD),
+        row_add_opener(call, &row, "steward", say(call, MSG_CARE_CHANGE_STEWARD),
                        care_path(call, "steward", one));
         care_table_add_actions(call, one, row.id, CARE_BY_VISIT, false);
     }
@@ -61,7 +62,7 @@ static void put_tabs(struct ledger_call *call, const char *which, bool has_grids
                  str_equal(which, tabs[i]), LP(call, "care/files/%s", tabs[i]));
     }
     if (str_equal(which, "lost")) {
-        care_tab(call, "files.lost", LT(call, MSG_CARE_FILES_LOST), true, "care/files/lost");
+        care_tab(call, "files.lost", say(call, MSG_CARE_FILES_LOST), true, "care/files/lost");
     }
     for (size_t i = 0; has_grids && i < call->catalogue->grids_len; i++) {
         const struct grid *one = &call->catalogue->grids[i];
@@ -92,11 +93,11 @@ bool care_page_files(struct ledger_call *call)
 {
     const char *which = call->args[1][0] != '\0' ? call->args[1] : "all", *building = "";
     struct care_cases cases = care_cases_of(call, str_equal(which, "over"));
-    ledger_title(call, LT(call, MSG_CARE_FILES), NULL);
+    ledger_title(call, say(call, MSG_CARE_FILES), NULL);
     call->page.up = "care";
     put_tabs(call, which,
              call->is_browser ? call->args[2][0] != '\0' : cases.n > LEDGER_PARTS_MAX / 4);
-    const char *words = call->is_browser ? ledger_search(call, LT(call, MSG_VOLUNTEER_FIND)) : "";
+    const char *words = call->is_browser ? ledger_search(call, say(call, MSG_VOLUNTEER_FIND)) : "";
     const char *estate = call->is_browser ? care_table_filter_estate(call) : "";
     size_t n = 0;
     for (struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
@@ -115,10 +116,10 @@ bool care_page_files(struct ledger_call *call)
     if (n == 0) {
         bool is_filtered = words[0] != '\0' || estate[0] != '\0';
         ledger_note(call, OUTLINE_INFO,
-                    LT(call, is_filtered ? MSG_TABLE_NO_MATCH : MSG_CARE_NO_FILES), NULL);
+                    say(call, is_filtered ? MSG_TABLE_NO_MATCH : MSG_CARE_NO_FILES), NULL);
     }
     if (call->is_browser && people_may_any(call)) {
-        care_tool(call, "care.many", "users", LT(call, MSG_FILES_TITLE),
+        care_tool(call, "care.many", "users", say(call, MSG_FILES_TITLE),
                   LP(call, PEOPLE_TO_NEW_FILES "%s", call->station));
     }
     care_put_new(call);

@@ -7,6 +7,7 @@
 #include "core/i18n/msg/alarms.h"
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/tables.h"
+#include "core/i18n/say.h"
 #include "core/pages/row.h"
 #include "core/store/internal.h"
 #include "features/care/alarm.h"
@@ -32,7 +33,7 @@ const char *care_say_last_contact(struct ledger_call *call, const struct care_ca
         return care_day_words(call, day);
     }
     /* A kiosk has forgotten the old entries. */
-    return call->keys != NULL ? LT(call, MSG_CARE_NEVER_REACHED) : "";
+    return call->keys != NULL ? say(call, MSG_CARE_NEVER_REACHED) : "";
 }
 
 /* These words are also printed, so they give a date instead of "today". */
@@ -46,17 +47,18 @@ static const char *say_date(struct ledger_call *call, day_number day)
 const char *care_say_absence(struct ledger_call *call, const struct care_standing *standing)
 {
     if (standing->stay.since != 0) {
-        return LF(call, MSG_CARE_HOSPITAL_SINCE, say_date(call, standing->stay.since));
+        return say(call, MSG_CARE_HOSPITAL_SINCE, say_date(call, standing->stay.since));
     }
     if (standing->away_on != 0 && standing->is_evacuated) {
-        return LF(call, MSG_CARE_EVACUATED_ON, say_date(call, standing->away_on));
+        return say(call, MSG_CARE_EVACUATED_ON, say_date(call, standing->away_on));
     }
     if (standing->back_on != 0) {
-        return LF(call, MSG_CARE_AWAY_UNTIL, say_date(call, standing->away_on),
-                  say_date(call, standing->back_on));
+        return say(call, MSG_CARE_AWAY_UNTIL, say_date(call, standing->away_on),
+                   say_date(call, standing->back_on));
     }
-    return standing->away_on != 0 ? LF(call, MSG_CARE_AWAY_SINCE, say_date(call, standing->away_on))
-                                  : "";
+    return standing->away_on != 0
+               ? say(call, MSG_CARE_AWAY_SINCE, say_date(call, standing->away_on))
+               : "";
 }
 
 const char *care_say_whereabouts(struct ledger_call *call, const struct care_standing *standing)
@@ -68,18 +70,18 @@ const char *care_say_whereabouts(struct ledger_call *call, const struct care_sta
         return care_say_absence(call, &undated);
     }
     if (standing->expected_on != 0) {
-        return LT(call, standing->is_evacuated ? MSG_CARE_WAS_EVACUATED : MSG_CARE_WAS_AWAY);
+        return say(call, standing->is_evacuated ? MSG_CARE_WAS_EVACUATED : MSG_CARE_WAS_AWAY);
     }
     return trip->leaves_on != 0 && trip->leaves_on <= day_of_instant(call->now)
-               ? LF(call, MSG_CARE_TRIP_UNCONFIRMED, say_date(call, trip->leaves_on))
+               ? say(call, MSG_CARE_TRIP_UNCONFIRMED, say_date(call, trip->leaves_on))
                : "";
 }
 
 const char *care_say_trip(struct ledger_call *call, const struct care_standing *standing)
 {
     const struct care_trip *trip = &standing->trip;
-    return trip->leaves_on != 0 ? LF(call, MSG_CARE_TRIP, say_date(call, trip->leaves_on),
-                                     say_date(call, trip->back_on))
+    return trip->leaves_on != 0 ? say(call, MSG_CARE_TRIP, say_date(call, trip->leaves_on),
+                                      say_date(call, trip->back_on))
                                 : "";
 }
 
@@ -99,7 +101,7 @@ struct ledger_deed *care_cancel_trip(struct ledger_call *call, const struct care
 
 static const char *say_doubt(struct ledger_call *call, const struct care_standing *standing)
 {
-    return standing->doubt_on != 0 ? LF(call, MSG_CARE_DOUBT, say_date(call, standing->doubt_on))
+    return standing->doubt_on != 0 ? say(call, MSG_CARE_DOUBT, say_date(call, standing->doubt_on))
                                    : "";
 }
 
@@ -107,9 +109,9 @@ static const char *ask_where(struct ledger_call *call, const struct care_standin
                              enum msg question)
 {
     return standing->has_watch && standing->confirm_by != 0
-               ? LF(call, MSG_CARE_CONFIRM_BY, LT(call, question),
-                    text_moment(call->arena, call->lang, standing->confirm_by, call->now))
-               : LT(call, question);
+               ? say(call, MSG_CARE_CONFIRM_BY, say(call, question),
+                     text_moment(call->arena, call->lang, standing->confirm_by, call->now))
+               : say(call, question);
 }
 
 static const char *say_stay(struct ledger_call *call, const struct care_standing *standing)
@@ -122,13 +124,13 @@ static const char *say_stay(struct ledger_call *call, const struct care_standing
         call, care_say_absence(call, standing),
         standing->doubt_on != 0 || stay->sign == CARE_SIGN_NONE
             ? say_doubt(call, standing)
-            : LF(call, signs[stay->sign], say_date(call, day_of_instant(stay->sign_at))));
+            : say(call, signs[stay->sign], say_date(call, day_of_instant(stay->sign_at))));
 }
 
 const char *care_say_unkept(struct ledger_call *call, const struct care_case *one)
 {
     day_number day = one->may ? one->standing.unkept_on : 0;
-    return day != 0 ? LF(call, MSG_CARE_UNKEPT_SINCE, care_day_words(call, day)) : "";
+    return day != 0 ? say(call, MSG_CARE_UNKEPT_SINCE, care_day_words(call, day)) : "";
 }
 
 /* A building rep's open report has a due time of its own. The advice names the earlier limit. */
@@ -141,9 +143,9 @@ static const char *advise_on_failure(struct ledger_call *call, const struct care
                             " AND r.due_at <> 0 AND " REQUEST_IS_AWAITED,
                             "s", one->file.person.id);
     return due_at != 0 && day_of_instant(due_at) <= last_day
-               ? LF(call, MSG_CARE_FAILED_DUE,
-                    text_moment(call->arena, call->lang, due_at, call->now))
-               : LF(call, MSG_CARE_FAILED_ADVICE, say_date(call, last_day));
+               ? say(call, MSG_CARE_FAILED_DUE,
+                     text_moment(call->arena, call->lang, due_at, call->now))
+               : say(call, MSG_CARE_FAILED_ADVICE, say_date(call, last_day));
 }
 
 struct care_follow_up care_describe_follow_up(struct ledger_call *call, const struct care_case *one,
@@ -153,47 +155,47 @@ struct care_follow_up care_describe_follow_up(struct ledger_call *call, const st
     unsigned late = care_find_concerns(&one->file, standing, call->now);
     if ((follow_ups & CARE_CONCERN_FAILED) != 0 && standing->rings_at != 0) {
         return (struct care_follow_up){
-            CARE_CONCERN_FAILED, LT(call, MSG_RESPONSE_WORD_UNREACHED),
-            LT(call, MSG_CARE_RESULT_UNREACHED),
-            LF(call, MSG_CARE_RINGS_AT, text_clock(call->arena, standing->rings_at)), true};
+            CARE_CONCERN_FAILED, say(call, MSG_RESPONSE_WORD_UNREACHED),
+            say(call, MSG_CARE_RESULT_UNREACHED),
+            say(call, MSG_CARE_RINGS_AT, text_clock(call->arena, standing->rings_at)), true};
     }
     if ((follow_ups & CARE_CONCERN_FAILED) != 0) {
         bool is_late = (late & CARE_CONCERN_FAILED) != 0;
         return (struct care_follow_up){
-            CARE_CONCERN_FAILED, LT(call, MSG_CARE_TAG_FAILED),
-            LF(call, MSG_CARE_FAILED_ON, care_day_words(call, standing->failed_on)),
-            is_late ? LT(call, MSG_CARE_FAILED_LATE) : advise_on_failure(call, one), is_late};
+            CARE_CONCERN_FAILED, say(call, MSG_CARE_TAG_FAILED),
+            say(call, MSG_CARE_FAILED_ON, care_day_words(call, standing->failed_on)),
+            is_late ? say(call, MSG_CARE_FAILED_LATE) : advise_on_failure(call, one), is_late};
     }
     if ((follow_ups & CARE_CONCERN_HOSPITAL) != 0) {
         return (struct care_follow_up){
-            CARE_CONCERN_HOSPITAL, LT(call, MSG_CARE_TAG_HOSPITAL), say_stay(call, standing),
+            CARE_CONCERN_HOSPITAL, say(call, MSG_CARE_TAG_HOSPITAL), say_stay(call, standing),
             ask_where(call, standing,
                       standing->stay.sign != CARE_SIGN_NONE ? MSG_CARE_ASK_SIGN
                                                             : MSG_CARE_ASK_HOME),
             (late & CARE_CONCERN_HOSPITAL) != 0};
     }
     if ((follow_ups & CARE_CONCERN_TRIP) != 0) {
-        return (struct care_follow_up){CARE_CONCERN_TRIP, LT(call, MSG_CARE_TAG_TRIP),
+        return (struct care_follow_up){CARE_CONCERN_TRIP, say(call, MSG_CARE_TAG_TRIP),
                                        one->may ? care_say_trip(call, standing)
                                                 : care_say_whereabouts(call, standing),
-                                       LT(call, MSG_CARE_TRIP_ADVICE), false};
+                                       say(call, MSG_CARE_TRIP_ADVICE), false};
     }
     if ((follow_ups & CARE_CONCERN_RETURN) != 0 && standing->expected_on == 0) {
         return (struct care_follow_up){
-            CARE_CONCERN_RETURN, LT(call, MSG_CARE_TAG_RETURN),
+            CARE_CONCERN_RETURN, say(call, MSG_CARE_TAG_RETURN),
             care_join(call, care_say_absence(call, standing), say_doubt(call, standing)),
             ask_where(call, standing, MSG_CARE_ASK_HOME), false};
     }
     if ((follow_ups & CARE_CONCERN_RETURN) != 0) {
         return (struct care_follow_up){
-            CARE_CONCERN_RETURN, LT(call, MSG_CARE_TAG_RETURN),
+            CARE_CONCERN_RETURN, say(call, MSG_CARE_TAG_RETURN),
             standing->is_evacuated
-                ? LT(call, MSG_CARE_WAS_EVACUATED)
-                : LF(call, MSG_CARE_EXPECTED_ON, say_date(call, standing->expected_on)),
-            LF(call, MSG_CARE_RETURN_ADVICE, say_date(call, standing->expected_on + 1)), false};
+                ? say(call, MSG_CARE_WAS_EVACUATED)
+                : say(call, MSG_CARE_EXPECTED_ON, say_date(call, standing->expected_on)),
+            say(call, MSG_CARE_RETURN_ADVICE, say_date(call, standing->expected_on + 1)), false};
     }
-    return (struct care_follow_up){CARE_CONCERN_UNKEPT, LT(call, MSG_CARE_TAG_UNKEPT),
-                                   care_say_unkept(call, one), LT(call, MSG_CARE_UNKEPT_ADVICE),
+    return (struct care_follow_up){CARE_CONCERN_UNKEPT, say(call, MSG_CARE_TAG_UNKEPT),
+                                   care_say_unkept(call, one), say(call, MSG_CARE_UNKEPT_ADVICE),
                                    true};
 }
 
@@ -205,8 +207,8 @@ static const char *say_phones(struct ledger_call *call, const struct care_case *
     }
     const char *own = text_phone(call->arena, details->phone);
     const char *family = text_phone(call->arena, details->contact_phone);
-    return care_join(call, own[0] != '\0' ? LF(call, MSG_CARE_OWN_PHONE, own) : "",
-                     family[0] != '\0' ? LF(call, MSG_CARE_FAMILY_PHONE, family) : "");
+    return care_join(call, own[0] != '\0' ? say(call, MSG_CARE_OWN_PHONE, own) : "",
+                     family[0] != '\0' ? say(call, MSG_CARE_FAMILY_PHONE, family) : "");
 }
 
 /* ---- parts ---- */
@@ -217,7 +219,7 @@ void care_remark_failure(struct ledger_call *call, const struct care_case *one)
         ledger_add(call,
                    (struct outline_part){.kind = OUTLINE_REMARK,
                                          .tone = OUTLINE_CAUTION,
-                                         .label = care_join(call, LT(call, MSG_CARE_FAILED_LINE),
+                                         .label = care_join(call, say(call, MSG_CARE_FAILED_LINE),
                                                             say_phones(call, one)),
                                          .is_personal = true});
     }
@@ -228,7 +230,7 @@ static void put_button(struct ledger_call *call, const char *id, const char *wor
 {
     ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
                                            .id = LP(call, "%s.%s", id, word),
-                                           .label = LT(call, label),
+                                           .label = say(call, label),
                                            .deed = deed});
 }
 
@@ -245,7 +247,7 @@ static void put_away(struct ledger_call *call, struct outline_part row, enum msg
 {
     ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
                                            .id = LP(call, "%s.away", row.id),
-                                           .label = LT(call, label),
+                                           .label = say(call, label),
                                            .go = LP(call, "%s/0/0/away", row.go)});
 }
 
@@ -255,13 +257,13 @@ static void put_columns(struct ledger_call *call, const struct care_case *one,
     care_table_add(call, one, (struct outline_part){.id = row.id, .go = row.go},
                    (struct outline_part){.label = follow_up->tag, .mark = OUTLINE_YELLOW},
                    one->file.steward[0] != '\0' ? ledger_member_name(call, one->file.steward)
-                                                : LT(call, MSG_CARE_NO_STEWARD));
+                                                : say(call, MSG_CARE_NO_STEWARD));
     care_table_add_actions(call, one, row.id, CARE_BY_VISIT, false);
     const struct care_standing *standing = &one->standing;
     const char *limit =
         standing->has_watch && standing->confirm_by != 0
-            ? LF(call, MSG_CARE_CONFIRM_BY, "",
-                 text_moment(call->arena, call->lang, standing->confirm_by, call->now))
+            ? say(call, MSG_CARE_CONFIRM_BY, "",
+                  text_moment(call->arena, call->lang, standing->confirm_by, call->now))
             : "";
     ledger_add(call,
                (struct outline_part){
@@ -332,7 +334,7 @@ size_t care_put_follow_ups(struct ledger_call *call, struct care_cases cases)
                 continue;
             }
             if (n++ == 0) {
-                ledger_heading(call, LT(call, MSG_CARE_FOLLOW_UPS));
+                ledger_heading(call, say(call, MSG_CARE_FOLLOW_UPS));
                 if (call->is_browser) {
                     care_table_begin(call, MSG_TABLE_STATE, MSG_CARE_STEWARD);
                 }

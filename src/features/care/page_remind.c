@@ -5,6 +5,7 @@
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "core/store/internal.h"
 #include "core/store/vault.h"
 #include "features/care/alarm.h"
@@ -25,8 +26,8 @@ struct troubles {
 const char *care_duty_words(struct ledger_call *call)
 {
     const struct duty *duty = care_find_duty(call->store, call->station, call->now);
-    return duty != NULL ? LF(call, MSG_CARE_DUTY_GOES, text_in(duty->name, call->lang))
-                        : LT(call, MSG_CARE_ANYBODY_GOES);
+    return duty != NULL ? say(call, MSG_CARE_DUTY_GOES, text_in(duty->name, call->lang))
+                        : say(call, MSG_CARE_ANYBODY_GOES);
 }
 
 static struct counts count(struct ledger_call *call, struct care_cases cases)
@@ -56,7 +57,7 @@ static void add(struct ledger_call *call, struct troubles *list, int64_t n, enum
 {
     if (n > 0) {
         row.kind = OUTLINE_ROW;
-        row.label = LF(call, label, LN(call, n));
+        row.label = say(call, label, n);
         row.go = row.go != NULL ? row.go : "care/alerts";
         list->all[list->n++] = row;
     }
@@ -70,14 +71,14 @@ static struct troubles list_residents(struct ledger_call *call, struct counts n)
         (struct outline_part){.id = "care.alerts",
                               .tone = OUTLINE_WRONG,
                               .icon = "alert",
-                              .line = LT(call, n.taken == n.alerts ? MSG_ESCALATION_TAG_TAKEN
-                                                                   : MSG_CARE_ALERTS_LINE)});
+                              .line = say(call, n.taken == n.alerts ? MSG_ESCALATION_TAG_TAKEN
+                                                                    : MSG_CARE_ALERTS_LINE)});
     add(call, &list, n.failed, MSG_CARE_FAILED_N,
         (struct outline_part){.id = "care.failed",
                               .tone = (n.late & CARE_CONCERN_FAILED) != 0 ? OUTLINE_WRONG
                                                                           : OUTLINE_INFO,
                               .icon = "phone",
-                              .line = LT(call, MSG_CARE_FAILED_LINE)});
+                              .line = say(call, MSG_CARE_FAILED_LINE)});
     add(call, &list, n.unseen, MSG_CARE_UNSEEN_N,
         (struct outline_part){.id = "care.unseen",
                               .tone = OUTLINE_CAUTION,
@@ -87,7 +88,7 @@ static struct troubles list_residents(struct ledger_call *call, struct counts n)
         (struct outline_part){.id = "care.hospital",
                               .tone = is_unanswered ? OUTLINE_CAUTION : OUTLINE_INFO,
                               .icon = "medkit",
-                              .line = is_unanswered ? LT(call, MSG_CARE_HOSPITAL_LATE) : NULL});
+                              .line = is_unanswered ? say(call, MSG_CARE_HOSPITAL_LATE) : NULL});
     add(call, &list, n.returns, MSG_CARE_RETURN_N,
         (struct outline_part){.id = "care.returns", .tone = OUTLINE_CAUTION, .icon = "home"});
     add(call, &list, n.trips, MSG_CARE_TRIP_N,
@@ -110,7 +111,7 @@ static struct troubles list_all(struct ledger_call *call, struct care_cases case
         (struct outline_part){.id = "care.lost",
                               .tone = OUTLINE_CAUTION,
                               .icon = "calendar",
-                              .line = LT(call, MSG_CARE_LOST_LINE),
+                              .line = say(call, MSG_CARE_LOST_LINE),
                               .go = "care/files/lost"});
     return list;
 }
@@ -206,7 +207,7 @@ static void remind_of_whistles(struct ledger_call *call, struct care_cases cases
                                                        .id = LP(call, "care.help.%d", n),
                                                        .tone = OUTLINE_CAUTION,
                                                        .icon = "whistle",
-                                                       .label = LT(call, MSG_CARE_HELP_ASK),
+                                                       .label = say(call, MSG_CARE_HELP_ASK),
                                                        .go = care_path(call, "help", one)});
             }
         }
@@ -231,7 +232,7 @@ static void remind_here(struct ledger_call *call)
                                                .id = "care.gaps",
                                                .tone = OUTLINE_CAUTION,
                                                .icon = "alert",
-                                               .label = LT(call, MSG_VAULT_GAPS),
+                                               .label = say(call, MSG_VAULT_GAPS),
                                                .go = "care/alerts"});
     }
     for (const struct care_case *one = cases.all; one < cases.all + cases.n; one++) {
@@ -241,7 +242,7 @@ static void remind_here(struct ledger_call *call)
                                  .id = LP(call, "care.door.%d", (int)one->file.person.number),
                                  .tone = OUTLINE_CAUTION,
                                  .icon = "phone",
-                                 .label = LT(call, MSG_CARE_DOOR_TASK),
+                                 .label = say(call, MSG_CARE_DOOR_TASK),
                                  .go = care_path(call, "enter", one)});
         }
         due += one->may && is_due(call, one);
@@ -251,7 +252,7 @@ static void remind_here(struct ledger_call *call)
         struct outline_part row = {.kind = OUTLINE_ROW,
                                    .id = "care.missed",
                                    .icon = "visit",
-                                   .label = LF(call, MSG_CARE_MISSED_N, LN(call, missed)),
+                                   .label = say(call, MSG_CARE_MISSED_N, missed),
                                    .go = "care/day/all"};
         ledger_add(call, has_several_stations(call) ? name_station(call, row) : row);
     }
@@ -259,7 +260,7 @@ static void remind_here(struct ledger_call *call)
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "care.today",
                                                .icon = "visit",
-                                               .label = LF(call, MSG_CARE_DUE_N, LN(call, due)),
+                                               .label = say(call, MSG_CARE_DUE_N, due),
                                                .go = "care"});
     }
 }

@@ -7,6 +7,7 @@
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/register.h"
 #include "core/i18n/msg/requests.h"
+#include "core/i18n/say.h"
 #include "core/pages/row.h"
 #include "core/store/internal.h"
 #include "features/care/outcome.h"
@@ -90,7 +91,7 @@ static struct outline_part read_last(struct ledger_call *call, const struct care
         is_contact ? 0 : care_find_last_contact(call->store, one->file.person.id);
     if (contact_on != 0) {
         value.line =
-            care_join(call, LF(call, MSG_CARE_LAST_CONTACT_ON, care_day_words(call, contact_on)),
+            care_join(call, say(call, MSG_CARE_LAST_CONTACT_ON, care_day_words(call, contact_on)),
                       value.line != NULL ? value.line : "");
     }
     if (!is_announcement && one->standing.trip.leaves_on > day_of_instant(call->now)) {
@@ -105,7 +106,7 @@ static const char *say_age(struct ledger_call *call, const struct care_case *one
     int age = one->details != NULL ? details_find_age(details_read_birth(one->details),
                                                       date_of_day(day_of_instant(call->now)))
                                    : -1;
-    return age >= 0 ? LF(call, MSG_RESIDENT_AGE, LN(call, age)) : "";
+    return age >= 0 ? say(call, MSG_RESIDENT_AGE, age) : "";
 }
 
 void care_table_rehearse(struct ledger_call *call, const struct care_case *one)
@@ -149,7 +150,7 @@ void care_table_add_actions(struct ledger_call *call, const struct care_case *on
                                  .deed = care_entry_deed(call, one, way, usual[i], 0, NULL, NULL)});
         }
     }
-    row_add_opener(call, &(struct outline_part){.id = id}, "enter", LT(call, MSG_CARE_ENTER),
+    row_add_opener(call, &(struct outline_part){.id = id}, "enter", say(call, MSG_CARE_ENTER),
                    LP(call, "%s/%s", care_path(call, "enter", one), care_way_word(way)));
 }
 
@@ -170,12 +171,12 @@ void care_table_add_sought(struct ledger_call *call, struct care_case *one)
         tag = MSG_CARE_GO_NOW;
     }
     care_table_add(call, one, row,
-                   (struct outline_part){.label = LT(call, tag),
+                   (struct outline_part){.label = say(call, tag),
                                          .mark = is_alert ? OUTLINE_RED : OUTLINE_YELLOW},
                    is_alert ? words.causes : text_word(call->lang, "care_way", care_way_word(way)));
     if (is_alert && one->details != NULL && one->details->contact_phone[0] != '\0') {
         /* The form shows the family's number, and takes the result of the call. */
-        row_add_opener(call, &row, "family", LT(call, MSG_FOLLOW_CALL_FAMILY), row.go);
+        row_add_opener(call, &row, "family", say(call, MSG_FOLLOW_CALL_FAMILY), row.go);
     }
     care_table_add_actions(call, one, row.id, way, true);
     if (is_alert) {
@@ -208,7 +209,7 @@ const char *care_table_filter_estate(struct ledger_call *call)
                 .id = all->estates[i].id, .label = text_in(all->estates[i].name, call->lang)};
         }
     }
-    return n > 1 ? ledger_filter(call, "estate", LT(call, MSG_CARE_ESTATE),
-                                 LT(call, MSG_CARE_ALL_ESTATES), options, n)
+    return n > 1 ? ledger_filter(call, "estate", say(call, MSG_CARE_ESTATE),
+                                 say(call, MSG_CARE_ALL_ESTATES), options, n)
                  : "";
 }

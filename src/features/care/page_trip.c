@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/requests.h"
+#include "core/i18n/say.h"
 #include "core/pages/form.h"
 
 enum { BACK_WITHIN_DAYS = CARE_EVERY_DAYS_MAX - CARE_DAYS_OFFERED };
@@ -17,7 +18,7 @@ static day_number ask_date(struct ledger_call *call, struct ledger_field field, 
     day_number day = date_parse(ledger_field(call, field), &date) ? day_of_date(date) : first;
     if (day < today || day > last) {
         ledger_field_error(call, field.name,
-                           LF(call, MSG_CARE_BACK_RANGE, care_day_words(call, last)));
+                           say(call, MSG_CARE_BACK_RANGE, care_day_words(call, last)));
     }
     return day;
 }
@@ -26,8 +27,8 @@ static day_number ask_return_date(struct ledger_call *call, const char *name, da
 {
     return ask_date(call,
                     (struct ledger_field){.name = name,
-                                          .label = LT(call, MSG_FOLLOW_BACK_WHEN),
-                                          .hint = LT(call, MSG_FOLLOW_BACK_HINT)},
+                                          .label = say(call, MSG_FOLLOW_BACK_WHEN),
+                                          .hint = say(call, MSG_FOLLOW_BACK_HINT)},
                     first);
 }
 
@@ -37,7 +38,7 @@ static day_number offer_returns(struct ledger_call *call)
     static const int32_t days[] = {0, 1, 2, 3, 4, 5, 6, 7, 10, 14, 21, 30, 45, 60, 88};
     enum { DAYS = sizeof days / sizeof days[0] };
     struct ledger_option options[DAYS + 1] = {
-        [DAYS] = {.id = "other", .label = LT(call, MSG_CARE_OTHER_DAY)}};
+        [DAYS] = {.id = "other", .label = say(call, MSG_CARE_OTHER_DAY)}};
     day_number today = day_of_instant(call->now);
     int64_t back_in = 0;
     for (size_t i = 0; i < DAYS; i++) {
@@ -47,8 +48,8 @@ static day_number offer_returns(struct ledger_call *call)
     const char *id =
         ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                                                  .name = "back",
-                                                 .label = LT(call, MSG_FOLLOW_BACK_WHEN),
-                                                 .hint = LT(call, MSG_FOLLOW_BACK_HINT),
+                                                 .label = say(call, MSG_FOLLOW_BACK_WHEN),
+                                                 .hint = say(call, MSG_FOLLOW_BACK_HINT),
                                                  .options = options,
                                                  .options_len = DAYS + 1});
     (void)str_to_int(id, 0, CARE_EVERY_DAYS_MAX, &back_in);
@@ -65,15 +66,15 @@ struct care_trip care_trip_ask(struct ledger_call *call, const struct care_stand
             call,
             (struct ledger_field){
                 .name = "leaves",
-                .label = LT(call, MSG_CARE_LEAVES_WHEN),
-                .hint = LT(call, is_announced ? MSG_CARE_LEAVES_HINT : MSG_CARE_LEAVES_OPTIONAL),
+                .label = say(call, MSG_CARE_LEAVES_WHEN),
+                .hint = say(call, is_announced ? MSG_CARE_LEAVES_HINT : MSG_CARE_LEAVES_OPTIONAL),
                 .is_optional = !is_announced},
             today);
     }
     bool is_typed = call->is_browser || is_announced;
     day_number back_on = is_typed ? ask_return_date(call, "back", leaves_on) : offer_returns(call);
     if (back_on < leaves_on) {
-        ledger_field_error(call, "leaves", LT(call, MSG_CARE_LEAVES_AFTER_BACK));
+        ledger_field_error(call, "leaves", say(call, MSG_CARE_LEAVES_AFTER_BACK));
     }
     return (struct care_trip){leaves_on > today ? leaves_on : 0, back_on};
 }
@@ -90,11 +91,11 @@ void care_trip_offer(struct ledger_call *call, const struct care_case *one, enum
         ledger_add(call,
                    (struct outline_part){.kind = kind,
                                          .id = "trip.left",
-                                         .label = LT(call, MSG_CARE_TRIP_BEGUN),
+                                         .label = say(call, MSG_CARE_TRIP_BEGUN),
                                          .deed = care_confirm_trip(call, one, way, call->page.up)});
     }
     ledger_add(call, (struct outline_part){.kind = kind,
                                            .id = "trip.stays",
-                                           .label = LT(call, MSG_CARE_TRIP_OFF),
+                                           .label = say(call, MSG_CARE_TRIP_OFF),
                                            .deed = care_cancel_trip(call, one, way, NULL)});
 }

@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/i18n/msg/care.h"
+#include "core/i18n/say.h"
 #include "core/store/internal.h"
 #include "features/care/outcome.h"
 #include "features/care/page.h"
@@ -164,11 +165,11 @@ static void offer_results(struct ledger_call *call, const struct care_case *resi
                                              CARE_AWAY,   CARE_OPEN,      CARE_SHUT};
     stop->place = care_find_shown_place(&resident->standing);
     if (stop->state == CARE_STOP_DUE && resident->standing.stay.since != 0) {
-        stop->results[0] = (struct care_offered){CARE_HOSPITAL, LT(call, MSG_CARE_STILL_HOSPITAL)};
-        stop->results[1] = (struct care_offered){CARE_HOME, LT(call, MSG_CARE_RESULT_HOME)};
-        stop->results[2] = (struct care_offered){CARE_AWAY, LT(call, MSG_CARE_LEFT_HOSPITAL)};
-        stop->results[3] = (struct care_offered){CARE_MET, LT(call, MSG_CARE_SEEN_HOSPITAL)};
-        stop->results[4] = (struct care_offered){CARE_SEEN, LT(call, MSG_CARE_SEEN_HOME)};
+        stop->results[0] = (struct care_offered){CARE_HOSPITAL, say(call, MSG_CARE_STILL_HOSPITAL)};
+        stop->results[1] = (struct care_offered){CARE_HOME, say(call, MSG_CARE_RESULT_HOME)};
+        stop->results[2] = (struct care_offered){CARE_AWAY, say(call, MSG_CARE_LEFT_HOSPITAL)};
+        stop->results[3] = (struct care_offered){CARE_MET, say(call, MSG_CARE_SEEN_HOSPITAL)};
+        stop->results[4] = (struct care_offered){CARE_SEEN, say(call, MSG_CARE_SEEN_HOME)};
         stop->results_len = 5;
         return;
     }

@@ -1,5 +1,6 @@
 /* The duties and moved sessions that take place in spite of the closure that is being reviewed. */
 #include "core/i18n/msg/hours.h"
+#include "core/i18n/say.h"
 #include "core/pages/form.h"
 #include "features/closures/pages.h"
 
@@ -35,8 +36,8 @@ static void put_sessions(struct ledger_call *call, const struct closure_draft *d
         if (closures_keeps_session(draft, change) &&
             catalogue_find_session(call->catalogue, change->session, &plan) && !plan.is_withdrawn) {
             ledger_note(call, OUTLINE_INFO,
-                        LF(call, MSG_CLOSURE_HELD, text_in(plan.series->name, call->lang),
-                           text_moment(call->arena, call->lang, plan.starts_at, call->now)),
+                        say(call, MSG_CLOSURE_HELD, text_in(plan.series->name, call->lang),
+                            text_moment(call->arena, call->lang, plan.starts_at, call->now)),
                         NULL);
         }
     }
@@ -67,8 +68,8 @@ void closures_ask_exceptions(struct ledger_call *call, struct closure_draft *dra
         draft->duties =
             ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_SEVERAL,
                                                      .name = "stay",
-                                                     .label = LT(call, MSG_CLOSURE_DUTIES),
-                                                     .hint = LT(call, MSG_CLOSURE_DUTIES_HINT),
+                                                     .label = say(call, MSG_CLOSURE_DUTIES),
+                                                     .hint = say(call, MSG_CLOSURE_DUTIES_HINT),
                                                      .stored = stored,
                                                      .is_default = true,
                                                      .is_optional = true,

@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/during.h"
 #include "core/i18n/msg/hours.h"
+#include "core/i18n/say.h"
 #include "core/pages/form.h"
 #include "features/closures/pages.h"
 #include "features/publishing/page_edit.h"
@@ -145,12 +146,12 @@ struct ledger_deed *closures_publish(struct ledger_call *call, const struct clos
                          "until", json_make_day(day_of_instant(closure->until - 1)), "closure",
                          make_closure(closure)));
     return page_edit_publish(call, page_edit_end(&edit), "closures",
-                             LT(call, MSG_CLOSURE_PUBLISHED));
+                             say(call, MSG_CLOSURE_PUBLISHED));
 }
 
 struct ledger_deed *closures_end(struct ledger_call *call, const struct notice *notice)
 {
     struct page_edit edit = page_edit_begin(call);
     set_notice(&edit, notice->id, NULL);
-    return page_edit_publish(call, page_edit_end(&edit), "closures", LT(call, MSG_CLOSURE_ENDED));
+    return page_edit_publish(call, page_edit_end(&edit), "closures", say(call, MSG_CLOSURE_ENDED));
 }

@@ -6,6 +6,7 @@
 #include "core/content/catalogue/presence_words.h"
 #include "core/i18n/msg/content_keys.h"
 #include "core/i18n/msg/hours.h"
+#include "core/i18n/say.h"
 #include "core/pages/form.h"
 #include "core/parse/moment.h"
 #include "core/parse/value.h"
@@ -56,7 +57,7 @@ void closures_put_coming(struct ledger_call *call)
     for (; *all != NULL; all++) {
         const struct notice *notice = *all;
         if (n++ == 0) {
-            ledger_heading(call, LT(call, MSG_CLOSURE_COMING));
+            ledger_heading(call, say(call, MSG_CLOSURE_COMING));
         }
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_ROW,
@@ -69,11 +70,11 @@ void closures_put_coming(struct ledger_call *call)
         }
         ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
                                                .id = LP(call, "change.%d", n),
-                                               .label = LT(call, MSG_CLOSURE_CHANGE),
+                                               .label = say(call, MSG_CLOSURE_CHANGE),
                                                .go = LP(call, "closures/other/%s", notice->id)});
         ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
                                                .id = LP(call, "end.%d", n),
-                                               .label = LT(call, name_ending(call, notice)),
+                                               .label = say(call, name_ending(call, notice)),
                                                .go = LP(call, "closures/end/%s", notice->id)});
     }
 }
@@ -83,10 +84,10 @@ static void show_days(struct ledger_call *call)
     enum { DAYS_OFFERED = 8 };
     day_number today = day_of_instant(call->now);
     closures_put_coming(call);
-    ledger_heading(call, LT(call, MSG_CLOSURE_WHEN));
+    ledger_heading(call, say(call, MSG_CLOSURE_WHEN));
     ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                            .id = "day.other",
-                                           .label = LT(call, MSG_CLOSURE_OTHER),
+                                           .label = say(call, MSG_CLOSURE_OTHER),
                                            .go = "closures/other"});
     for (int i = 0; i < DAYS_OFFERED; i++) {
         instant from = i > 0 ? instant_of_day(today + i, 0) : 0;
@@ -94,8 +95,8 @@ static void show_days(struct ledger_call *call)
                    (struct outline_part){.kind = OUTLINE_ROW,
                                          .id = LP(call, "day.%d", i),
                                          .label = i > 0 ? text_day(call->arena, call->lang, from)
-                                                        : LT(call, MSG_CLOSURE_REST_OF_TODAY),
-                                         .tag = i == 1 ? LT(call, MSG_DAY_TOMORROW) : NULL,
+                                                        : say(call, MSG_CLOSURE_REST_OF_TODAY),
+                                         .tag = i == 1 ? say(call, MSG_DAY_TOMORROW) : NULL,
                                          .go = link_whole_day(call, today + i)});
     }
 }
@@ -128,11 +129,12 @@ static instant read_moment(const char *day, const char *clock, int32_t otherwise
 
 static bool ask_is_shut(struct ledger_call *call)
 {
-    const struct ledger_option options[] = {{.id = "shut", .label = LT(call, MSG_KEY_CLOSURE_SHUT)},
-                                            {.id = "away", .label = LT(call, MSG_CLOSURE_AWAY)}};
+    const struct ledger_option options[] = {
+        {.id = "shut", .label = say(call, MSG_KEY_CLOSURE_SHUT)},
+        {.id = "away", .label = say(call, MSG_CLOSURE_AWAY)}};
     const struct ledger_field field = {LEDGER_FIELD_ONE,
                                        "door",
-                                       LT(call, MSG_CLOSURE_DOOR),
+                                       say(call, MSG_CLOSURE_DOOR),
                                        .stored = "away",
                                        .is_default = true,
                                        .options = options,
@@ -157,26 +159,26 @@ static void show_other(struct ledger_call *call, const struct notice *changed)
                 changed != NULL ? LP(call, "closures/other/%s", changed->id) : NULL);
     ledger_title(call,
                  changed != NULL ? closures_say(&was, call->lang, call->arena)
-                                 : LT(call, MSG_CLOSURE_OTHER),
+                                 : say(call, MSG_CLOSURE_OTHER),
                  NULL);
-    const char *first = ask(
-        call,
-        (struct ledger_field){LEDGER_FIELD_DATE, "first", .label = LT(call, MSG_KEY_CLOSURE_FIRST)},
-        was.from);
+    const char *first = ask(call,
+                            (struct ledger_field){LEDGER_FIELD_DATE, "first",
+                                                  .label = say(call, MSG_KEY_CLOSURE_FIRST)},
+                            was.from);
     const char *starts =
         ask(call,
-            (struct ledger_field){LEDGER_FIELD_TIME, "starts", LT(call, MSG_KEY_CLOSURE_STARTS),
-                                  .hint = LT(call, MSG_KEY_HINT_CLOSURE_STARTS)},
+            (struct ledger_field){LEDGER_FIELD_TIME, "starts", say(call, MSG_KEY_CLOSURE_STARTS),
+                                  .hint = say(call, MSG_KEY_HINT_CLOSURE_STARTS)},
             was.from);
     const char *last =
         ask(call,
-            (struct ledger_field){LEDGER_FIELD_DATE, "last", LT(call, MSG_KEY_NOTICE_UNTIL),
-                                  .hint = LT(call, MSG_CLOSURE_LAST_HINT)},
+            (struct ledger_field){LEDGER_FIELD_DATE, "last", say(call, MSG_KEY_NOTICE_UNTIL),
+                                  .hint = say(call, MSG_CLOSURE_LAST_HINT)},
             changed != NULL ? was.until - 1 : 0);
     const char *ends =
         ask(call,
-            (struct ledger_field){LEDGER_FIELD_TIME, "ends", LT(call, MSG_KEY_CLOSURE_ENDS),
-                                  .hint = LT(call, MSG_KEY_HINT_CLOSURE_ENDS)},
+            (struct ledger_field){LEDGER_FIELD_TIME, "ends", say(call, MSG_KEY_CLOSURE_ENDS),
+                                  .hint = say(call, MSG_KEY_HINT_CLOSURE_ENDS)},
             was.until);
     bool is_shut = changed != NULL ? was.is_shut : ask_is_shut(call);
     instant from = read_moment(first, starts, 0),
@@ -187,7 +189,7 @@ static void show_other(struct ledger_call *call, const struct notice *changed)
     }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                            .id = "closure.next",
-                                           .label = LT(call, MSG_CLOSURE_NEXT),
+                                           .label = say(call, MSG_CLOSURE_NEXT),
                                            .go = make_path(call, from > 0 ? from : 0,
                                                            until > 0 ? until : 0, is_shut, changed),
                                            .submits = true});
@@ -200,8 +202,8 @@ static bool show_end(struct ledger_call *call)
     const struct notice *notice = closures_find(call, call->args[1]);
     if (notice != NULL) {
         ledger_title(call, closures_say(notice->closure, call->lang, call->arena), NULL);
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_CLOSURE_END_NOTE),
-                    LT(call, MSG_CLOSURE_END_LINE));
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_CLOSURE_END_NOTE),
+                    say(call, MSG_CLOSURE_END_LINE));
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_MAIN,
                              .id = "closure.end",
@@ -219,14 +221,14 @@ static bool show(struct ledger_call *call)
     if (!may_publish(call)) {
         return false;
     }
-    ledger_title(call, LT(call, MSG_CLOSURE_TITLE), LT(call, MSG_CLOSURE_LINE));
+    ledger_title(call, say(call, MSG_CLOSURE_TITLE), say(call, MSG_CLOSURE_LINE));
     if (page[0] != '\0') {
         call->page.up = "closures";
     } else {
         call->page.up = call->is_browser ? "rota" : "";
     }
     if (call->keys == NULL) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CLOSURE_OFFLINE), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CLOSURE_OFFLINE), NULL);
     } else if (page[0] == '\0') {
         show_days(call);
     } else if (str_equal(page, "other")) {
@@ -245,8 +247,8 @@ static void offer(struct ledger_call *call)
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "ledger.closures",
                                                .icon = "clock",
-                                               .label = LT(call, MSG_CLOSURE_TITLE),
-                                               .line = LT(call, MSG_CLOSURE_LINE),
+                                               .label = say(call, MSG_CLOSURE_TITLE),
+                                               .line = say(call, MSG_CLOSURE_LINE),
                                                .go = "closures"});
     }
 }

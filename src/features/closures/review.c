@@ -10,6 +10,7 @@
 #include "core/domain/request_sql.h"
 #include "core/i18n/msg/content_keys.h"
 #include "core/i18n/msg/hours.h"
+#include "core/i18n/say.h"
 #include "core/pages/form.h"
 #include "core/staff/station_choice.h"
 #include "core/store/internal.h"
@@ -23,13 +24,13 @@ enum { SENTENCE_MOST = 60, OPEN_MOST = 24, ROWS_MAX = 40, DATES_MAX = 6 };
 const char *closures_check_time(const struct ledger_call *call, instant from, instant until)
 {
     if (until <= from) {
-        return LT(call, MSG_CLOSURE_BACKWARDS);
+        return say(call, MSG_CLOSURE_BACKWARDS);
     }
     if (until <= call->now) {
-        return LT(call, MSG_CLOSURE_OVER);
+        return say(call, MSG_CLOSURE_OVER);
     }
     if (day_of_instant(until) > day_of_instant(call->now) + CLOSURE_DAYS_MAX) {
-        return LT(call, MSG_CLOSURE_TOO_FAR);
+        return say(call, MSG_CLOSURE_TOO_FAR);
     }
     return NULL;
 }
@@ -37,9 +38,9 @@ const char *closures_check_time(const struct ledger_call *call, instant from, in
 const char *closures_name_button(const struct ledger_call *call, enum msg label)
 {
     return station_choice_is_offered(call->catalogue, call->member)
-               ? station_name_on_button(call->catalogue, call->station, LT(call, label), call->lang,
-                                        call->arena)
-               : LT(call, label);
+               ? station_name_on_button(call->catalogue, call->station, say(call, label),
+                                        call->lang, call->arena)
+               : say(call, label);
 }
 
 static const char *say_moment(struct ledger_call *call, instant at)
@@ -93,13 +94,13 @@ static const char *say_sessions(struct ledger_call *call, const struct closure *
         return NULL;
     }
     if (sessions > DATES_MAX) {
-        parts[len++] = LF(call, MSG_CLOSURE_SESSIONS, LN(call, sessions));
+        parts[len++] = say(call, MSG_CLOSURE_SESSIONS, sessions);
     }
     if (!series->is_room && !series->is_confidential && !text_is_empty(series->facts.where)) {
         parts[len++] = text_in(series->facts.where, call->lang);
     }
-    parts[len++] = seats > 0 ? LF(call, MSG_CLOSURE_BOOKED, LN(call, seats))
-                             : LT(call, MSG_CLOSURE_NOT_BOOKED);
+    parts[len++] =
+        seats > 0 ? say(call, MSG_CLOSURE_BOOKED, seats) : say(call, MSG_CLOSURE_NOT_BOOKED);
     return text_join(call->arena, call->lang, parts, len);
 }
 
@@ -131,7 +132,7 @@ static void ask_programmes(struct ledger_call *call, struct closure *closure,
     }
     if (n == 0) {
         if (closure->is_shut) {
-            ledger_note(call, OUTLINE_INFO, LT(call, MSG_CLOSURE_NOTHING_BOOKABLE), NULL);
+            ledger_note(call, OUTLINE_INFO, say(call, MSG_CLOSURE_NOTHING_BOOKABLE), NULL);
         }
         return;
     }
@@ -139,8 +140,8 @@ static void ask_programmes(struct ledger_call *call, struct closure *closure,
         call, (struct ledger_field){
                   .kind = LEDGER_FIELD_SEVERAL,
                   .name = "off",
-                  .label = LT(call, MSG_KEY_CLOSURE_CALLS_OFF),
-                  .hint = LT(call, closure->is_shut ? MSG_CLOSURE_OFF_SHUT : MSG_CLOSURE_OFF_AWAY),
+                  .label = say(call, MSG_KEY_CLOSURE_CALLS_OFF),
+                  .hint = say(call, closure->is_shut ? MSG_CLOSURE_OFF_SHUT : MSG_CLOSURE_OFF_AWAY),
                   .stored = stored,
                   .is_default = true,
                   .is_optional = true,
@@ -165,7 +166,7 @@ static void ask_programmes(struct ledger_call *call, struct closure *closure,
 static void put_row(struct ledger_call *call, enum msg heading, int64_t n, struct outline_part row)
 {
     if (n == 0) {
-        ledger_heading(call, LT(call, heading));
+        ledger_heading(call, say(call, heading));
     }
     row.kind = OUTLINE_ROW;
     if (n < ROWS_MAX) {
@@ -176,8 +177,8 @@ static void put_row(struct ledger_call *call, enum msg heading, int64_t n, struc
 static void end_list(struct ledger_call *call, int64_t n, enum msg advice)
 {
     if (n > 0) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, advice),
-                    n > ROWS_MAX ? LF(call, MSG_CLOSURE_MORE, LN(call, n - ROWS_MAX)) : NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, advice),
+                    n > ROWS_MAX ? say(call, MSG_CLOSURE_MORE, n - ROWS_MAX) : NULL);
     }
 }
 
@@ -208,8 +209,8 @@ static const char *say_chosen(struct ledger_call *call, const struct closure *cl
                 return name;
             }
             if (strstr(answers, LP(call, "\"%s.%s\"", date, is_morning ? "am" : "pm")) != NULL) {
-                return LF(call, MSG_DAY_HALF, name,
-                          LT(call, is_morning ? MSG_DAY_MORNING : MSG_DAY_AFTERNOON));
+                return say(call, MSG_DAY_HALF, name,
+                           say(call, is_morning ? MSG_DAY_MORNING : MSG_DAY_AFTERNOON));
             }
         }
     }
@@ -225,12 +226,12 @@ static const char *say_visit(struct ledger_call *call, const struct closure *clo
     instant agreed_at = query_int(row, AT_AGREED), party_at = query_int(row, AT_PARTY);
     if (agreed_at != 0) {
         return overlaps(closure, agreed_at, query_int(row, AT_AGREED_UNTIL))
-                   ? LF(call, MSG_CLOSURE_VISIT, say_moment(call, agreed_at))
+                   ? say(call, MSG_CLOSURE_VISIT, say_moment(call, agreed_at))
                    : NULL;
     }
     if (party_at != 0) {
         return query_int(row, AT_IS_LEAD) != 0 && overlaps(closure, party_at, party_at + 1)
-                   ? LF(call, MSG_CLOSURE_PARTY_VISIT, say_moment(call, party_at))
+                   ? say(call, MSG_CLOSURE_PARTY_VISIT, say_moment(call, party_at))
                    : NULL;
     }
     /* The days that were chosen in a discreet form are only for its readers. */
@@ -239,7 +240,7 @@ static const char *say_visit(struct ledger_call *call, const struct closure *clo
     const char *chosen = kind != NULL && !request_is_discreet(call->catalogue, kind)
                              ? say_chosen(call, closure, query_text(row, AT_ANSWERS))
                              : NULL;
-    return chosen != NULL ? LF(call, MSG_CLOSURE_CHOSEN, chosen) : NULL;
+    return chosen != NULL ? say(call, MSG_CLOSURE_CHOSEN, chosen) : NULL;
 }
 
 static const char *say_due(struct ledger_call *call, const struct closure *closure,
@@ -247,7 +248,7 @@ static const char *say_due(struct ledger_call *call, const struct closure *closu
 {
     instant due_at = query_int(row, AT_DUE);
     return query_int(row, AT_IS_LEAD) != 0 && closure->from < due_at && due_at <= closure->until
-               ? LF(call, MSG_CLOSURE_DUE, say_moment(call, due_at))
+               ? say(call, MSG_CLOSURE_DUE, say_moment(call, due_at))
                : NULL;
 }
 
@@ -302,9 +303,9 @@ static void put_loans(struct ledger_call *call, const struct closure *closure)
             loan_list_name_group(call->store, call->station, query_text(query, 0), call->arena);
         put_row(call, MSG_CLOSURE_LOANS, n++,
                 (struct outline_part){
-                    .label = LF(call, MSG_CLOSURE_LOAN, text_in(name, call->lang),
-                                LN(call, query_int(query, 2))),
-                    .line = LF(call, MSG_CLOSURE_DUE, say_moment(call, query_int(query, 1)))});
+                    .label =
+                        say(call, MSG_CLOSURE_LOAN, text_in(name, call->lang), query_int(query, 2)),
+                    .line = say(call, MSG_CLOSURE_DUE, say_moment(call, query_int(query, 1)))});
     }
     end_list(call, n, MSG_CLOSURE_LOANS_ADVICE);
 }
@@ -320,17 +321,17 @@ static void put_warnings(struct ledger_call *call, const struct station *station
     if (!reaches) {
         enum msg lack =
             ways.can_call || ways.can_text ? MSG_CLOSURE_NO_NUMBER : MSG_CLOSURE_NO_CHANNEL;
-        ledger_note(call, OUTLINE_CAUTION, LT(call, lack), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, lack), NULL);
         return;
     }
     if (!ways.can_call) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CLOSURE_NO_CALLS), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CLOSURE_NO_CALLS), NULL);
         return;
     }
     ledger_note(call, OUTLINE_INFO,
                 station->night_phone[0] != '\0'
-                    ? LF(call, MSG_CLOSURE_ALARMS_NIGHT, station->night_phone)
-                    : LT(call, MSG_CLOSURE_ALARMS),
+                    ? say(call, MSG_CLOSURE_ALARMS_NIGHT, station->night_phone)
+                    : say(call, MSG_CLOSURE_ALARMS),
                 NULL);
 }
 
@@ -371,8 +372,8 @@ static void put_return(struct ledger_call *call, struct station station,
     bool has_holidays = holidays.from != 0;
     ledger_note(call, has_holidays ? OUTLINE_CAUTION : OUTLINE_INFO,
                 presence_say_return(call->catalogue, &station, closure, call->lang, call->arena),
-                has_holidays ? LF(call, MSG_CLOSURE_HOLIDAY,
-                                  closure_say_time(&holidays, call->lang, call->arena))
+                has_holidays ? say(call, MSG_CLOSURE_HOLIDAY,
+                                   closure_say_time(&holidays, call->lang, call->arena))
                              : NULL);
 }
 
@@ -383,7 +384,7 @@ static const struct notice *put_others(struct ledger_call *call, const struct st
     const struct notice *changed = closures_find(call, call->args[3]), *replaced = changed;
     if (changed != NULL) {
         ledger_note(call, OUTLINE_INFO,
-                    LF(call, MSG_CLOSURE_REPLACES, text_in(changed->title, call->lang)), NULL);
+                    say(call, MSG_CLOSURE_REPLACES, text_in(changed->title, call->lang)), NULL);
     }
     const struct notice **all =
         station_list_closures(station, closure->from > call->now ? closure->from : call->now,
@@ -396,8 +397,8 @@ static const struct notice *put_others(struct ledger_call *call, const struct st
         replaced = replaces && changed == NULL ? all[i] : replaced;
         if (replaces || i < DATES_MAX) {
             ledger_note(call, OUTLINE_CAUTION,
-                        LF(call, replaces ? MSG_CLOSURE_REPLACES : MSG_CLOSURE_OVERLAPS,
-                           text_in(all[i]->title, call->lang)),
+                        say(call, replaces ? MSG_CLOSURE_REPLACES : MSG_CLOSURE_OVERLAPS,
+                            text_in(all[i]->title, call->lang)),
                         NULL);
         }
     }
@@ -420,12 +421,12 @@ static void ask_words(struct ledger_call *call, const struct station *station,
     char typed[PHONE_SIZE] = "", known[PHONE_SIZE];
     draft->phone = ask_optional(
         call,
-        (struct ledger_field){LEDGER_FIELD_PHONE, "ring", LT(call, MSG_KEY_NOTICE_PHONE),
-                              .hint = night[0] != '\0' ? LF(call, MSG_CLOSURE_PHONE_NIGHT, night)
-                                                       : LT(call, MSG_KEY_HINT_NOTICE_PHONE),
+        (struct ledger_field){LEDGER_FIELD_PHONE, "ring", say(call, MSG_KEY_NOTICE_PHONE),
+                              .hint = night[0] != '\0' ? say(call, MSG_CLOSURE_PHONE_NIGHT, night)
+                                                       : say(call, MSG_KEY_HINT_NOTICE_PHONE),
                               .stored = was.phone, .most = PHONE_SIZE - 1});
     if (draft->phone[0] != '\0' && !phone_dial(draft->phone, typed)) {
-        ledger_field_error(call, "ring", LT(call, MSG_CLOSURE_BAD_PHONE));
+        ledger_field_error(call, "ring", say(call, MSG_CLOSURE_BAD_PHONE));
     } else if (phone_dial(night, known) && str_equal(typed, known)) {
         draft->phone = "";
     } else if (typed[0] == '0' && typed[1] != '0') {
@@ -434,12 +435,12 @@ static void ask_words(struct ledger_call *call, const struct station *station,
         draft->phone = arena_printf(call->arena, "%.*s-%s", area, typed, typed + area);
     }
     draft->open = ask_optional(
-        call, (struct ledger_field){LEDGER_FIELD_TEXT, "open", LT(call, MSG_KEY_NOTICE_OPEN),
-                                    .hint = LT(call, MSG_KEY_HINT_NOTICE_OPEN),
+        call, (struct ledger_field){LEDGER_FIELD_TEXT, "open", say(call, MSG_KEY_NOTICE_OPEN),
+                                    .hint = say(call, MSG_KEY_HINT_NOTICE_OPEN),
                                     .stored = was.open.zh, .most = OPEN_MOST});
     draft->sentence = ask_optional(
-        call, (struct ledger_field){LEDGER_FIELD_TEXT, "sentence", LT(call, MSG_CLOSURE_SENTENCE),
-                                    .hint = LT(call, MSG_CLOSURE_SENTENCE_HINT),
+        call, (struct ledger_field){LEDGER_FIELD_TEXT, "sentence", say(call, MSG_CLOSURE_SENTENCE),
+                                    .hint = say(call, MSG_CLOSURE_SENTENCE_HINT),
                                     .stored = was.body.zh, .most = SENTENCE_MOST, .width = 4});
 }
 
@@ -453,7 +454,7 @@ static void put_tab(struct ledger_call *call, const char *word, enum msg label)
 {
     ledger_add(call, (struct outline_part){.kind = OUTLINE_TAB,
                                            .id = LP(call, "closure.%s", word),
-                                           .label = LT(call, label),
+                                           .label = say(call, label),
                                            .state = str_equal(call->args[0], word) ? OUTLINE_CHOSEN
                                                                                    : OUTLINE_PLAIN,
                                            .go = make_path(call, word)});
@@ -483,7 +484,7 @@ bool closures_show_review(struct ledger_call *call)
     put_warnings(call, station);
     put_requests(call, &closure);
     put_loans(call, &closure);
-    ledger_heading(call, LT(call, MSG_CLOSURE_VISITORS));
+    ledger_heading(call, say(call, MSG_CLOSURE_VISITORS));
     ask_programmes(call, &closure, replaced != NULL ? replaced->closure : NULL);
     struct closure_draft draft = {.closure = closure, .replaced = replaced};
     closures_ask_exceptions(call, &draft);

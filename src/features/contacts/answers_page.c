@@ -12,6 +12,7 @@
 #include "core/i18n/msg/requests.h"
 #include "core/i18n/msg/staff.h"
 #include "core/i18n/msg/tables.h"
+#include "core/i18n/say.h"
 #include "core/pages/form.h"
 #include "core/pages/table.h"
 #include "core/staff/member.h"
@@ -76,7 +77,7 @@ static void list_options(struct ledger_call *call, const struct field *field,
             const struct option *detail = &option->details[k];
             options[n++] = (struct ledger_option){
                 LP(call, "%s.%s", option->id, detail->id),
-                .label = LF(call, MSG_REQUESTS_PAIR, name, text_in(detail->name, call->lang))};
+                .label = say(call, MSG_REQUESTS_PAIR, name, text_in(detail->name, call->lang))};
         }
     }
     /* An option that the content has lost must not vanish when staff correct something else. */
@@ -87,7 +88,7 @@ static void list_options(struct ledger_call *call, const struct field *field,
             i++;
         }
         if (i == n) {
-            options[n++] = (struct ledger_option){id, .label = LT(call, MSG_AMEND_AS_FILED)};
+            options[n++] = (struct ledger_option){id, .label = say(call, MSG_AMEND_AS_FILED)};
         }
         at += strlen(id);
     }
@@ -107,9 +108,9 @@ static void warn_of_urgency(const struct answer_revision *revision, const struct
             (present == NULL || &revision->form->urgencies[option->urgency] < present)) {
             if (revision->form->urgencies[option->urgency].is_danger) {
                 ledger_field_error(call, LP(call, "answer_%td", field - revision->form->fields),
-                                   LT(call, MSG_AMEND_IS_DANGER));
+                                   say(call, MSG_AMEND_IS_DANGER));
             } else {
-                ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_AMEND_IS_URGENT),
+                ledger_note(call, OUTLINE_CAUTION, say(call, MSG_AMEND_IS_URGENT),
                             text_in(option->warning, call->lang));
             }
             return;
@@ -142,8 +143,7 @@ static json_t *ask_choice(const struct answer_revision *revision, const struct f
     }
     int32_t least = field_choices_least(field), most = field_choices_most(field);
     if (json_array_size(list) < (size_t)least || json_array_size(list) > (size_t)most) {
-        ledger_field_error(call, question.name,
-                           LF(call, MSG_INTAKE_HOW_MANY, LN(call, least), LN(call, most)));
+        ledger_field_error(call, question.name, say(call, MSG_INTAKE_HOW_MANY, least, most));
     }
     return list;
 }
@@ -173,9 +173,8 @@ static json_t *ask_number(struct ledger_call *call, const struct field *field, c
     question.stored = stored != NULL ? LP(call, "%lld", json_integer_value(stored)) : NULL;
     const char *typed = ledger_field(call, question);
     if (typed[0] != '\0' && !str_to_int(typed, field->min, field_number_most(field), &number)) {
-        ledger_field_error(
-            call, question.name,
-            LF(call, MSG_INTAKE_RANGE, LN(call, field->min), LN(call, field_number_most(field))));
+        ledger_field_error(call, question.name,
+                           say(call, MSG_INTAKE_RANGE, field->min, field_number_most(field)));
     }
     return typed[0] != '\0' ? json_integer(number) : NULL;
 }
@@ -283,20 +282,20 @@ static struct ledger_deed *ask_job_words(const struct answers_page *page)
     }
     if (!call->is_browser ||
         !member_may(call->member->role, job_right(OP_JOB_SHOW), &page->rights)) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_AMEND_JOB_WORDS_STAY), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_AMEND_JOB_WORDS_STAY), NULL);
         return NULL;
     }
     const char *stored = typed_read(call->store, call->keys, job.words, call->arena).text;
     call->page.has_opened = true;
     const char *words = ledger_field(
-        call, (struct ledger_field){LEDGER_FIELD_LINES, "job_words", LT(call, MSG_AMEND_JOB_WORDS),
+        call, (struct ledger_field){LEDGER_FIELD_LINES, "job_words", say(call, MSG_AMEND_JOB_WORDS),
                                     .stored = stored, .is_optional = true});
     if (str_equal(words, stored)) {
         return NULL;
     }
     json_t *body = json_pack("{ss ss ss ss}", "ticket", job.ticket, "op", job.id, "words", words,
                              "photos", job.photos);
-    return ledger_deed(call, OP_JOB_SHOW, body, NULL, call->page.up, LT(call, MSG_DETAILS_SAVED));
+    return ledger_deed(call, OP_JOB_SHOW, body, NULL, call->page.up, say(call, MSG_DETAILS_SAVED));
 }
 
 static bool has_live_job(struct ledger_call *call, const char *ticket)
@@ -317,7 +316,8 @@ static const char *show_addition(const struct answers_page *page)
         return NULL;
     }
     call->page.has_opened = true;
-    ledger_note(call, OUTLINE_INFO, LT(call, MSG_ADDITION_CARD), text_said(call->lang, list->text));
+    ledger_note(call, OUTLINE_INFO, say(call, MSG_ADDITION_CARD),
+                text_said(call->lang, list->text));
     const char *phone = additions_find_phone(call->store, list, ticket,
                                              row_text(page->person, "phone"), call->arena);
     return phone != NULL && phone[0] != '\0' ? phone : NULL;
@@ -336,7 +336,7 @@ static void show_form(struct answers_page *page)
     page->asked += call->is_browser && row_text(page->person, "phone")[0] != '\0';
     if (page->has_unread_part || page->asked == 0) {
         ledger_note(call, OUTLINE_INFO,
-                    LT(call, page->has_unread_part ? MSG_AMEND_UNREAD : MSG_AMEND_NO_ANSWERS),
+                    say(call, page->has_unread_part ? MSG_AMEND_UNREAD : MSG_AMEND_NO_ANSWERS),
                     NULL);
     }
     if (page->asked == 0) {
@@ -352,14 +352,14 @@ static void show_form(struct answers_page *page)
         deed = ledger_deed_join(answer_revision_make_op(revision, call->page.up), deed);
         if (has_live_job(call, revision->ticket)) {
             for (struct ledger_deed *one = deed; one != NULL; one = one->next) {
-                one->said = LT(call, MSG_AMEND_PRINT_AGAIN);
+                one->said = say(call, MSG_AMEND_PRINT_AGAIN);
             }
         }
     }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                            .id = "contact.save",
                                            .icon = "check",
-                                           .label = LT(call, MSG_FIELDS_SAVE),
+                                           .label = say(call, MSG_FIELDS_SAVE),
                                            .deed = deed,
                                            .go = deed == NULL ? call->page.up : NULL,
                                            .submits = true});
@@ -375,11 +375,11 @@ bool contact_show_answers(struct ledger_call *call, const char *ticket)
         return false;
     }
     number_show(ticket, number);
-    ledger_title(call, LT(call, call->is_browser ? MSG_AMEND_TITLE_WITH_PHONE : MSG_AMEND_TITLE),
-                 LF(call, MSG_STAFF_SLIP_NUMBER, number));
+    ledger_title(call, say(call, call->is_browser ? MSG_AMEND_TITLE_WITH_PHONE : MSG_AMEND_TITLE),
+                 say(call, MSG_STAFF_SLIP_NUMBER, number));
     call->page.up = LP(call, LEDGER_TO_MATTER "%s", ticket);
     if (call->keys == NULL) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_AMEND_OFFLINE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_AMEND_OFFLINE), NULL);
         return true;
     }
     int64_t sealed = db_int(call->store->db, 0,
@@ -395,7 +395,7 @@ bool contact_show_answers(struct ledger_call *call, const char *ticket)
     if (answer_revision_begin(call, ticket, person, &page.revision) && page.revision.is_open) {
         show_form(&page);
     } else {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_AMEND_NO_ANSWERS), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_AMEND_NO_ANSWERS), NULL);
     }
     answer_revision_end(&page.revision);
     return true;

@@ -2,6 +2,7 @@
 
 #include "core/domain/request_sql.h"
 #include "core/i18n/msg/tables.h"
+#include "core/i18n/say.h"
 #include "core/pages/form.h"
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"
@@ -38,19 +39,19 @@ const struct field *contact_choose_door(struct ledger_call *call, const struct r
     struct ledger_option *options = arena_array(call->arena, form->fields_len + 1, sizeof *options);
     size_t n = 0;
     if (call->is_browser || row_text(person, "phone")[0] != '\0') {
-        options[n++] = (struct ledger_option){.id = PHONE, .label = LT(call, MSG_DETAILS_PHONE)};
+        options[n++] = (struct ledger_option){.id = PHONE, .label = say(call, MSG_DETAILS_PHONE)};
     }
     for (size_t i = 0; i < form->fields_len; i++) {
         const struct field *field = &form->fields[i];
         if (is_door(field, person)) {
             options[n++] = (struct ledger_option){.id = field->id,
-                                                  .label = LT(call, MSG_DETAILS_DOOR),
+                                                  .label = say(call, MSG_DETAILS_DOOR),
                                                   .line = text_in(field->label, call->lang)};
         }
     }
     struct ledger_field question = {.kind = LEDGER_FIELD_ONE,
                                     .name = "wrong",
-                                    .label = LT(call, MSG_DETAILS_WHICH),
+                                    .label = say(call, MSG_DETAILS_WHICH),
                                     .stored = call->is_browser ? PHONE : NULL,
                                     .is_default = true,
                                     .width = 4,

@@ -13,6 +13,7 @@
 #include "core/i18n/msg/kiosk.h"
 #include "core/i18n/msg/staff.h"
 #include "core/i18n/msg/tables.h"
+#include "core/i18n/say.h"
 #include "core/pages/form.h"
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"
@@ -99,14 +100,14 @@ static void ask_children(struct ledger_call *call, struct slip_holder *holder)
     for (; n < PARTY_BOOKED_MAX && (n < unnamed || *rest != '\0'); n++) {
         const char *stored = rest, *field = LP(call, "child_%zu", n + 1);
         stored = arena_strndup(call->arena, stored, party_split_name(stored, &rest));
-        const char *label = holder->seats > 1 ? LF(call, MSG_CHILDREN_NTH, LN(call, (int64_t)n + 1))
-                                              : LT(call, MSG_DETAILS_CHILD);
+        const char *label = holder->seats > 1 ? say(call, MSG_CHILDREN_NTH, (int64_t)n + 1)
+                                              : say(call, MSG_DETAILS_CHILD);
         names[n] = ask(call, holder,
                        (struct ledger_field){
                            .name = field, .label = label, .stored = stored, .most = NAME_MOST});
         for (size_t i = 0; i < n; i++) {
             if (names[n][0] != '\0' && str_equal(names[i], names[n])) {
-                ledger_field_error(call, field, LT(call, MSG_CHILDREN_REPEATED));
+                ledger_field_error(call, field, say(call, MSG_CHILDREN_REPEATED));
             }
         }
     }
@@ -129,8 +130,8 @@ static void ask_phone(struct ledger_call *call, struct slip_holder *holder, bool
             (struct ledger_field){
                 .kind = LEDGER_FIELD_PHONE,
                 .name = "phone",
-                .label = LT(call, len > 0 ? MSG_DETAILS_RIGHT_PHONE : MSG_DETAILS_PHONE),
-                .hint = len > PHONE_END ? LF(call, hint, stored + len - PHONE_END) : NULL,
+                .label = say(call, len > 0 ? MSG_DETAILS_RIGHT_PHONE : MSG_DETAILS_PHONE),
+                .hint = len > PHONE_END ? say(call, hint, stored + len - PHONE_END) : NULL,
                 .stored = holder->suggested,
                 .is_default = holder->suggested != NULL,
                 .is_optional = is_optional});
@@ -138,9 +139,9 @@ static void ask_phone(struct ledger_call *call, struct slip_holder *holder, bool
         return;
     }
     if (!phone_dial(typed, dialled)) {
-        ledger_field_error(call, "phone", LT(call, MSG_INTAKE_BAD_PHONE));
+        ledger_field_error(call, "phone", say(call, MSG_INTAKE_BAD_PHONE));
     } else if (str_equal(row_text(holder->person, "notify"), "text") && !phone_is_mobile(dialled)) {
-        ledger_field_error(call, "phone", LT(call, MSG_NOTIFY_TEXT_MOBILE));
+        ledger_field_error(call, "phone", say(call, MSG_NOTIFY_TEXT_MOBILE));
     }
     /* It is sent even if it is the same, so that the form tells nobody what is stored. */
     json_object_set_new(holder->changes, "phone", json_string(dialled));
@@ -167,7 +168,7 @@ static void ask_booker(struct ledger_call *call, struct slip_holder *holder)
         holder, "name",
         ask(call, holder,
             (struct ledger_field){.name = "name",
-                                  .label = LT(call, label),
+                                  .label = say(call, label),
                                   .stored = LP(call, "%s", row_text(holder->person, "name")),
                                   .most = NAME_MOST,
                                   .is_optional = !contact_needs_name(policy, false)}));
@@ -186,13 +187,14 @@ static void ask_about_card(struct ledger_call *call, struct slip_holder *holder,
     json_auto_t *details = ledger_open(call, card_find_op(call->store, card));
     const char *phone = row_text(details, "phone");
     phone += strlen(phone) > PHONE_END ? strlen(phone) - PHONE_END : 0;
-    const struct ledger_option options[] = {{.id = "no", .label = LT(call, MSG_DETAILS_CARD_NO)},
-                                            {.id = "yes", .label = LT(call, MSG_DETAILS_CARD_YES)}};
+    const struct ledger_option options[] = {
+        {.id = "no", .label = say(call, MSG_DETAILS_CARD_NO)},
+        {.id = "yes", .label = say(call, MSG_DETAILS_CARD_YES)}};
     struct ledger_field question = {
         .kind = LEDGER_FIELD_ONE,
         .name = "card",
-        .label = LT(call, part == CARD_DOOR ? MSG_DETAILS_CARD_DOOR : MSG_DETAILS_CARD_PHONE),
-        .hint = LF(call, MSG_DETAILS_CARD_HINT, phone),
+        .label = say(call, part == CARD_DOOR ? MSG_DETAILS_CARD_DOOR : MSG_DETAILS_CARD_PHONE),
+        .hint = say(call, MSG_DETAILS_CARD_HINT, phone),
         .stored = "no",
         .is_default = true,
         .width = 4,
@@ -219,7 +221,7 @@ struct ledger_deed *contact_ask_phone(struct ledger_call *call, const char *tick
     }
     struct ledger_deed *deed =
         ledger_deed(call, OP_CONTACT, json_pack("{ss}", "ticket", ticket), holder.changes,
-                    call->page.up, LT(call, MSG_DETAILS_SAVED));
+                    call->page.up, say(call, MSG_DETAILS_SAVED));
     deed->erase_days = 1;
     return deed;
 }
@@ -228,7 +230,7 @@ static void add_exit(struct ledger_call *call, enum outline_part_kind kind, enum
 {
     ledger_add(call, (struct outline_part){.kind = kind,
                                            .id = "contact.leave",
-                                           .label = LT(call, label),
+                                           .label = say(call, label),
                                            .go = call->page.up});
 }
 
@@ -243,7 +245,7 @@ static void show_door(struct ledger_call *call, struct slip_holder *holder,
     contact_ask_place(&revision, door, PLACE_FROM_NOTHING);
     ask_about_card(call, holder, CARD_DOOR);
     json_object_update(revision.changes, holder->changes);
-    ledger_submit(call, "contact.save", LT(call, MSG_FIELDS_SAVE),
+    ledger_submit(call, "contact.save", say(call, MSG_FIELDS_SAVE),
                   answer_revision_make_op(&revision, then));
     answer_revision_end(&revision);
 }
@@ -255,9 +257,10 @@ static void show_form(struct ledger_call *call, struct slip_holder *holder)
     bool is_missing = contact_is_missing(call->store, holder->ticket);
     ledger_form(call, MSG_DETAILS_CORRECT, LP(call, CONTACT_PATH "%s", holder->ticket));
     if (is_missing && call->is_browser) {
-        ledger_note(call, OUTLINE_GOOD, LT(call, MSG_DETAILS_ADMITTED), LT(call, MSG_DETAILS_WHY));
+        ledger_note(call, OUTLINE_GOOD, say(call, MSG_DETAILS_ADMITTED),
+                    say(call, MSG_DETAILS_WHY));
     } else if (is_missing) {
-        holder->hint = LT(call, MSG_DETAILS_GO_BACK);
+        holder->hint = say(call, MSG_DETAILS_GO_BACK);
     }
     const struct request_kind *form = contact_find_form(call, holder->ticket, holder->person);
     const struct field *door =
@@ -274,7 +277,7 @@ static void show_form(struct ledger_call *call, struct slip_holder *holder)
                       : call->keys == NULL || row_text(holder->person, "phone")[0] != '\0') {
         ask_phone(call, holder, false);
     } else {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_STAFF_NO_PHONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_STAFF_NO_PHONE), NULL);
         return;
     }
     if (call->is_browser || json_object_get(holder->changes, "phone") != NULL) {
@@ -282,9 +285,9 @@ static void show_form(struct ledger_call *call, struct slip_holder *holder)
     }
     struct ledger_deed *deed =
         ledger_deed(call, OP_CONTACT, json_pack("{ss}", "ticket", holder->ticket),
-                    json_incref(holder->changes), then, LT(call, MSG_DETAILS_SAVED));
+                    json_incref(holder->changes), then, say(call, MSG_DETAILS_SAVED));
     deed->erase_days = series != NULL ? series->contact.erase_days : 1;
-    ledger_submit(call, "contact.save", LT(call, MSG_FIELDS_SAVE), deed);
+    ledger_submit(call, "contact.save", say(call, MSG_FIELDS_SAVE), deed);
     if (is_missing) {
         add_exit(call, OUTLINE_BUTTON, MSG_DETAILS_LATER);
     }
@@ -302,11 +305,11 @@ static bool show(struct ledger_call *call)
         return false;
     }
     number_show(slip_dates_find_number(call->store, holder.ticket, call->arena), number);
-    const char *line = LF(call, MSG_STAFF_SLIP_NUMBER, number);
+    const char *line = say(call, MSG_STAFF_SLIP_NUMBER, number);
     if (holder.series != NULL) {
         line = LP(call, "%s · %s", text_in(holder.series->shown, call->lang), line);
     }
-    ledger_title(call, LT(call, MSG_DETAILS_TITLE), line);
+    ledger_title(call, say(call, MSG_DETAILS_TITLE), line);
     if (holder.is_request) {
         call->page.up = LP(call, LEDGER_TO_MATTER "%s", holder.ticket);
     } else {

@@ -8,6 +8,7 @@
 #include "core/i18n/msg/jobs.h"
 #include "core/i18n/msg/register.h"
 #include "core/i18n/msg/tables.h"
+#include "core/i18n/say.h"
 #include "core/pages/form.h"
 #include "core/store/body.h"
 #include "features/requests/answers.h"
@@ -106,23 +107,23 @@ static const char *ask_area(const struct place_form *form, bool is_optional)
     }
     if (is_spot && plan != NULL) {
         options[n++] = (struct ledger_option){
-            ON_PLAN, .label = LF(call, MSG_AMEND_ON_PLAN, text_in(plan->name, call->lang))};
+            ON_PLAN, .label = say(call, MSG_AMEND_ON_PLAN, text_in(plan->name, call->lang))};
     }
     if (form->revision->person != NULL && !is_sighting(form)) {
-        options[n++] = (struct ledger_option){ELSEWHERE, .label = LT(call, MSG_DETAILS_ELSEWHERE)};
+        options[n++] = (struct ledger_option){ELSEWHERE, .label = say(call, MSG_DETAILS_ELSEWHERE)};
     }
     bool is_personal = form->field->class == FIELD_CLASS_PERSONAL;
-    return ask(form, (struct ledger_field){
-                         .kind = LEDGER_FIELD_ONE,
-                         .name = "estate",
-                         .label = text_in(form->field->label, call->lang),
-                         .hint = LT(call, is_personal ? MSG_DETAILS_DOOR_HINT : MSG_AMEND_ON_PAPER),
-                         .stored = find_stored_area(form),
-                         .is_optional = is_optional,
-                         .width = 4,
-                         .refreshes = true,
-                         .options = options,
-                         .options_len = n});
+    return ask(form, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
+                                           .name = "estate",
+                                           .label = text_in(form->field->label, call->lang),
+                                           .hint = say(call, is_personal ? MSG_DETAILS_DOOR_HINT
+                                                                         : MSG_AMEND_ON_PAPER),
+                                           .stored = find_stored_area(form),
+                                           .is_optional = is_optional,
+                                           .width = 4,
+                                           .refreshes = true,
+                                           .options = options,
+                                           .options_len = n});
 }
 
 /* A unit or room that the member is not shown stays as it is, unless she types another. */
@@ -131,7 +132,7 @@ static const char *ask_in_building(const struct place_form *form, struct ledger_
     const char *kept = form->hides_door ? field.stored : "";
     if (kept[0] != '\0') {
         field.stored = NULL;
-        field.hint = LT(form->call, MSG_AMEND_KEPT);
+        field.hint = say(form->call, MSG_AMEND_KEPT);
     }
     field.width = 1;
     const char *value = ask(form, field);
@@ -145,7 +146,7 @@ static void ask_door(struct place_form *form)
     bool is_door = form->field->place == PLACE_DOOR, is_new = json_object_size(form->stored) == 0;
     struct ledger_field field = {.kind = LEDGER_FIELD_NUMBER,
                                  .name = "unit",
-                                 .label = LT(call, MSG_REGISTER_UNIT),
+                                 .label = say(call, MSG_REGISTER_UNIT),
                                  .stored = unit > 0 ? LN(call, unit) : "",
                                  .most = UNIT_DIGITS,
                                  .is_optional = true,
@@ -157,7 +158,7 @@ static void ask_door(struct place_form *form)
         form->spot = LP(call, "%s/%d", form->spot, (int)unit);
     }
     field = (struct ledger_field){.name = "room",
-                                  .label = LT(call, MSG_DETAILS_ROOM),
+                                  .label = say(call, MSG_DETAILS_ROOM),
                                   .stored = row_text(form->stored, "room"),
                                   .most = ROOM_MOST,
                                   .is_optional = !is_new};
@@ -175,7 +176,7 @@ static void ask_building(struct place_form *form, const struct estate *estate)
     const char *name =
         stored > 0 ? building_name(estate, stored, BUILDING_TYPED, call->lang, call->arena) : NULL;
     name = ask(form, (struct ledger_field){.name = "building",
-                                           .label = LT(call, MSG_REGISTER_BUILDING),
+                                           .label = say(call, MSG_REGISTER_BUILDING),
                                            .stored = name,
                                            .is_default = !is_same,
                                            .most = BUILDING_MOST,
@@ -188,7 +189,7 @@ static void ask_building(struct place_form *form, const struct estate *estate)
     } else if (name[0] != '\0') {
         ledger_field_error(
             call, name_field(form, "building"),
-            LF(call, MSG_DETAILS_BUILDINGS, building_list_names(estate, call->lang, call->arena)));
+            say(call, MSG_DETAILS_BUILDINGS, building_list_names(estate, call->lang, call->arena)));
     }
     form->grid = estate->grid;
     form->spot = LP(call, "estate/%.40s/%d", estate->id, (int)building);
@@ -205,7 +206,7 @@ static const char *ask_side(const struct place_form *form)
     }
     return ask_member(form,
                       (struct ledger_field){LEDGER_FIELD_ONE, "side",
-                                            LT(form->call, MSG_INTAKE_SIDE), .is_optional = true,
+                                            say(form->call, MSG_INTAKE_SIDE), .is_optional = true,
                                             .options = options, .options_len = n, .is_menu = true});
 }
 
@@ -219,7 +220,7 @@ static void ask_landmark(struct place_form *form, const struct road *road)
     }
     json_object_set_new(form->place, "road", json_string(road->id));
     const char *id = ask_member(
-        form, (struct ledger_field){LEDGER_FIELD_ONE, "landmark", LT(call, MSG_AMEND_NEAR),
+        form, (struct ledger_field){LEDGER_FIELD_ONE, "landmark", say(call, MSG_AMEND_NEAR),
                                     .options = options, .options_len = road->landmarks_len});
     const struct landmark *landmark = road_find_landmark(road, id);
     form->grid = landmark != NULL ? landmark->grid : "";
@@ -237,7 +238,7 @@ static void ask_point(struct place_form *form, const struct ground_plan *plan)
             point->id, .label = answers_name_point(&reader, plan->station, point)};
     }
     const char *id = ask_member(
-        form, (struct ledger_field){LEDGER_FIELD_ONE, "point", LT(call, MSG_AMEND_NEAR),
+        form, (struct ledger_field){LEDGER_FIELD_ONE, "point", say(call, MSG_AMEND_NEAR),
                                     .options = options, .options_len = plan->points_len});
     form->grid = plan->grid;
     form->spot = LP(call, "plan/%s/%.40s", form->revision->station, id);
@@ -257,8 +258,8 @@ static void ask_words(const struct place_form *form, bool is_elsewhere)
     bool is_kept = form->hides_door && is_elsewhere && stored[0] != '\0';
     const char *words =
         ask(form, (struct ledger_field){.name = "words",
-                                        .label = LT(form->call, MSG_DETAILS_DOOR),
-                                        .hint = is_kept ? LT(form->call, MSG_AMEND_KEPT) : NULL,
+                                        .label = say(form->call, MSG_DETAILS_DOOR),
+                                        .hint = is_kept ? say(form->call, MSG_AMEND_KEPT) : NULL,
                                         .stored = is_kept ? NULL : stored,
                                         .most = WORDS_MOST,
                                         .is_optional = is_kept || !is_elsewhere || spoken != NULL});

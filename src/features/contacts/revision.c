@@ -5,6 +5,7 @@
 #include "core/i18n/msg/forms.h"
 #include "core/i18n/msg/jobs.h"
 #include "core/i18n/msg/tables.h"
+#include "core/i18n/say.h"
 #include "core/store/internal.h"
 #include "core/store/records/retired.h"
 #include "features/requests/answers.h"
@@ -154,8 +155,9 @@ struct ledger_deed *answer_revision_make_op(const struct answer_revision *revisi
 {
     struct ledger_call *call = revision->call;
     json_t *changes = json_object_size(revision->changes) > 0 ? revision->changes : NULL;
-    struct ledger_deed *deed = ledger_deed(call, OP_CONTACT, json_incref(revision->body),
-                                           json_incref(changes), then, LT(call, MSG_DETAILS_SAVED));
+    struct ledger_deed *deed =
+        ledger_deed(call, OP_CONTACT, json_incref(revision->body), json_incref(changes), then,
+                    say(call, MSG_DETAILS_SAVED));
     deed->erase_days = request_notes_erase_days(call->store, revision->ticket);
     return deed;
 }

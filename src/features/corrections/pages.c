@@ -7,6 +7,7 @@
 #include "core/fleet/name.h"
 #include "core/i18n/msg/lending.h"
 #include "core/i18n/msg/staff.h"
+#include "core/i18n/say.h"
 #include "core/i18n/titled_name.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
@@ -120,7 +121,7 @@ static struct outline_part describe(struct ledger_call *call, const struct entry
         struct text name = retired_find_title(call->store, false, item, call->arena);
         const char *ticket = query_text(query, ENTRY_TARGET);
         number_show(slip_dates_find_number(call->store, ticket, call->arena), number);
-        row.label = LF(call, MSG_STAFF_SLIP_NUMBER, number);
+        row.label = say(call, MSG_STAFF_SLIP_NUMBER, number);
         row.line =
             text_is_empty(name) ? when : LP(call, "%s · %s", when, text_in(name, call->lang));
         const char *holder = read_name(call, query);
@@ -136,7 +137,7 @@ static struct outline_part describe(struct ledger_call *call, const struct entry
                                                               item, call->arena);
         row.label = LP(call, "%s × %d", text_in(name, call->lang), (int)query_int(query, ENTRY_N));
         row.line = LP(call, "%s · %s", when,
-                      LF(call, MSG_SUPPLY_NUMBER_IS, LN(call, query_int(query, ENTRY_NUMBER))));
+                      say(call, MSG_SUPPLY_NUMBER_IS, query_int(query, ENTRY_NUMBER)));
     } else {
         row.label = when;
         row.line = kiosk_name(call->store, call->arena, call->lang, item);
@@ -161,14 +162,14 @@ static void add_navigation(struct ledger_call *call, const struct entry_kind *sh
         ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
                                                .id = "day.earlier",
                                                .icon = "back",
-                                               .label = LT(call, MSG_CORRECTION_EARLIER),
+                                               .label = say(call, MSG_CORRECTION_EARLIER),
                                                .go = day_path(call, shown, day - 1)});
     }
     if (day < today) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
                                                .id = "day.later",
                                                .icon = "next",
-                                               .label = LT(call, MSG_CORRECTION_LATER),
+                                               .label = say(call, MSG_CORRECTION_LATER),
                                                .go = day_path(call, shown, day + 1)});
     }
 }
@@ -177,11 +178,11 @@ static void show_day(struct ledger_call *call, const struct entry_kind *kind, da
 {
     int n = 0;
     call->page.up = "";
-    ledger_title(call, LT(call, MSG_CORRECTION_TITLE),
+    ledger_title(call, say(call, MSG_CORRECTION_TITLE),
                  text_day(call->arena, call->lang, instant_of_day(day, 0)));
     add_navigation(call, kind, day);
     if (!is_hub(call->store)) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CORRECTION_OFFLINE), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CORRECTION_OFFLINE), NULL);
     }
     struct query *query = query_days(call, kind, day, day);
     while (query_next(query)) {
@@ -192,11 +193,11 @@ static void show_day(struct ledger_call *call, const struct entry_kind *kind, da
         struct outline_part row = describe(call, kind, query);
         row.id = LP(call, "entry.%d", ++n);
         if (is_undone(query)) {
-            row.tag = LT(call, MSG_CORRECTION_UNDONE);
+            row.tag = say(call, MSG_CORRECTION_UNDONE);
             row.line = LP(
                 call, "%s · %s", row.line,
-                LF(call, MSG_CORRECTION_BY, ledger_member_name(call, query_text(query, UNDONE_BY)),
-                   text_moment(call->arena, call->lang, query_int(query, UNDONE_AT), call->now)));
+                say(call, MSG_CORRECTION_BY, ledger_member_name(call, query_text(query, UNDONE_BY)),
+                    text_moment(call->arena, call->lang, query_int(query, UNDONE_AT), call->now)));
         } else {
             row.go = LP(call, "corrections/%s/one/%s", op_kind_word(kind->kind),
                         query_text(query, ENTRY_TARGET));
@@ -206,7 +207,7 @@ static void show_day(struct ledger_call *call, const struct entry_kind *kind, da
     }
     query_end(query);
     if (n == 0) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_CORRECTION_NONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_CORRECTION_NONE), NULL);
     }
 }
 
@@ -228,19 +229,19 @@ static void ask_to_undo(struct ledger_call *call, const struct entry_kind *kind,
     ledger_title(call, word_of(call, "correction_ask", kind), NULL);
     ledger_add(call, describe(call, kind, query));
     if (kind->kind == OP_CHECK_IN && collect_is_over(call->store, target)) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CORRECTION_COLLECTED), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CORRECTION_COLLECTED), NULL);
         return;
     }
     json_t *body = json_pack("{ss}", kind->kind == OP_CHECK_IN ? "ticket" : "op", target);
     ledger_note(call, OUTLINE_INFO, word_of(call, "correction_effect", kind),
-                LT(call, MSG_CORRECTION_RECORDED));
+                say(call, MSG_CORRECTION_RECORDED));
     ledger_add(
         call, (struct outline_part){.kind = OUTLINE_MAIN,
                                     .id = "entry.undo",
                                     .icon = "undo",
-                                    .label = LT(call, MSG_CORRECTION_DO),
+                                    .label = say(call, MSG_CORRECTION_DO),
                                     .deed = ledger_deed(call, kind->undo, body, NULL, call->page.up,
-                                                        LT(call, MSG_CORRECTION_SAID))});
+                                                        say(call, MSG_CORRECTION_SAID))});
 }
 
 /* False if the entry is gone, too old, or not this staff member's to undo. */
@@ -291,8 +292,8 @@ static void offer(struct ledger_call *call)
     ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                            .id = "ledger.corrections",
                                            .icon = "undo",
-                                           .label = LT(call, MSG_CORRECTION_TITLE),
-                                           .line = LT(call, MSG_CORRECTION_LINE),
+                                           .label = say(call, MSG_CORRECTION_TITLE),
+                                           .line = say(call, MSG_CORRECTION_LINE),
                                            .go = "corrections"});
 }
 

@@ -10,6 +10,7 @@
 #include "core/i18n/msg/requests.h"
 #include "core/i18n/msg/staff.h"
 #include "core/i18n/msg/tickets.h"
+#include "core/i18n/say.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "core/staff/slip_code.h"
@@ -122,9 +123,9 @@ bool void_slip_show(struct ledger_call *call, const char *typed)
     call->page.up = call->is_browser ? LP(call, LEDGER_TO_WEB "/slip/%s", ticket) : "";
     if (call->keys == NULL || !slip_issue_find(call->store, ticket, &issue) ||
         !void_slip_is_allowed(call->store, call->member, ticket)) {
-        ledger_title(call, LT(call, MSG_VOID_SLIP_LINK), NULL);
+        ledger_title(call, say(call, MSG_VOID_SLIP_LINK), NULL);
         ledger_note(call, OUTLINE_CAUTION,
-                    LT(call, call->keys == NULL ? MSG_VOID_SLIP_OFFLINE : MSG_SLIP_CODE_NOT_YOURS),
+                    say(call, call->keys == NULL ? MSG_VOID_SLIP_OFFLINE : MSG_SLIP_CODE_NOT_YOURS),
                     NULL);
         return true;
     }
@@ -134,15 +135,15 @@ bool void_slip_show(struct ledger_call *call, const char *typed)
         return false;
     }
     number_show(issue.number, shown);
-    ledger_title(call, LT(call, MSG_VOID_SLIP_TITLE), LF(call, MSG_STAFF_SLIP_NUMBER, shown));
-    ledger_note(call, OUTLINE_INFO, LT(call, MSG_VOID_SLIP_EFFECT),
-                issue.is_request ? LT(call, MSG_VOID_SLIP_WORD) : NULL);
+    ledger_title(call, say(call, MSG_VOID_SLIP_TITLE), say(call, MSG_STAFF_SLIP_NUMBER, shown));
+    ledger_note(call, OUTLINE_INFO, say(call, MSG_VOID_SLIP_EFFECT),
+                issue.is_request ? say(call, MSG_VOID_SLIP_WORD) : NULL);
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_MAIN,
                          .id = "slip.void",
                          .icon = "print",
-                         .label = LT(call, MSG_VOID_SLIP_DO),
+                         .label = say(call, MSG_VOID_SLIP_DO),
                          .deed = ledger_deed(call, OP_VOID_SLIP, body, NULL, call->page.up,
-                                             LT(call, MSG_STAFF_SAID_VOID_SLIP))});
+                                             say(call, MSG_STAFF_SAID_VOID_SLIP))});
     return true;
 }

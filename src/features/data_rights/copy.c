@@ -18,6 +18,7 @@
 #include "core/i18n/msg/register.h"
 #include "core/i18n/msg/teams.h"
 #include "core/i18n/passed_words.h"
+#include "core/i18n/say.h"
 #include "core/staff/access.h"
 #include "core/staff/member.h"
 #include "core/staff/standing.h"
@@ -123,9 +124,8 @@ static void add_answers(struct copying *copying, const json_t *said)
     for (size_t i = 0; i < json_array_size(pairs); i++) {
         const json_t *pair = json_array_get(pairs, i), *answer = json_array_get(pair, 1);
         add(copying, json_string_value(json_array_get(pair, 0)),
-            json_is_string(answer)
-                ? json_string_value(answer)
-                : LF(call, MSG_COUNTER_SPOKEN, LN(call, row_int(answer, "note_s"))));
+            json_is_string(answer) ? json_string_value(answer)
+                                   : say(call, MSG_COUNTER_SPOKEN, row_int(answer, "note_s")));
     }
 }
 
@@ -151,7 +151,7 @@ static void add_members(struct copying *copying, json_t *opened, const char *kin
         add_details(copying, opened);
     } else if (str_equal(kind, op_kind_word(OP_CARE_MOVE))) {
         /* In other envelopes this key is the form of address. */
-        add(copying, LT(copying->call, MSG_MOVE_NEW_ADDRESS), row_text(opened, "address"));
+        add(copying, say(copying->call, MSG_MOVE_NEW_ADDRESS), row_text(opened, "address"));
         json_object_del(opened, "address");
     } else if (str_equal(kind, op_kind_word(OP_WARDEN_REPORT))) {
         json_object_del(opened, "finding"); /* The report's text begins with it, in words. */
@@ -161,9 +161,10 @@ static void add_members(struct copying *copying, json_t *opened, const char *kin
         const char *text = json_is_string(value) ? json_string_value(value) : "";
         /* Every Ogg file begins like this in base64. */
         if (str_starts(text, "T2dnU") && text[strspn(text, base64)] == '\0') {
-            add_medium(copying, MEDIUM_OGG, LT(copying->call, MSG_RIGHTS_VOICE), text);
+            add_medium(copying, MEDIUM_OGG, say(copying->call, MSG_RIGHTS_VOICE), text);
         } else if (str_equal(key, NOTE_DRAFT_MEMBER)) {
-            add_medium(copying, MEDIUM_DRAFT, LT(copying->call, MSG_RIGHTS_FIELD_NOTE_DRAFT), text);
+            add_medium(copying, MEDIUM_DRAFT, say(copying->call, MSG_RIGHTS_FIELD_NOTE_DRAFT),
+                       text);
         } else if (!str_equal(key, "fields") && !str_equal(key, "shown") &&
                    !str_starts(key, "card") && !str_equal(key, "fill")) {
             add_member(copying, key, value);
@@ -207,9 +208,9 @@ static void add_envelope(struct copying *copying, int64_t op, bool has_heading)
         SCOPED_SECRET_BUF text = {0};
         buf_reserve(&text, base64_len(len));
         base64_put(plain, len, &text);
-        add_medium(copying, MEDIUM_JPEG, LT(call, MSG_RIGHTS_KIND_PHOTO), text.data);
+        add_medium(copying, MEDIUM_JPEG, say(call, MSG_RIGHTS_KIND_PHOTO), text.data);
     } else {
-        add(copying, say_kind(copying, kind), LT(call, MSG_RIGHTS_UNREADABLE));
+        add(copying, say_kind(copying, kind), say(call, MSG_RIGHTS_UNREADABLE));
     }
 }
 
@@ -257,8 +258,8 @@ static void add_consent(struct copying *copying, instant at, const char *reader,
         name = str_equal(keys[i].reader, reader) ? keys[i].name : name;
     }
     add(copying, say_time(call, at),
-        LP(call, "%s · %s", LT(call, MSG_SHARING_REVIEW),
-           LF(call, is_agreed ? MSG_SHARING_REVIEW_YES : MSG_SHARING_REVIEW_NO, name)));
+        LP(call, "%s · %s", say(call, MSG_SHARING_REVIEW),
+           say(call, is_agreed ? MSG_SHARING_REVIEW_YES : MSG_SHARING_REVIEW_NO, name)));
 }
 
 /* Adds every answer about an outside reader, also one that was changed or whose reader is gone. */
@@ -285,7 +286,7 @@ static void add_ticket(struct copying *copying)
     const struct rights_record *record = copying->record;
     char shown[NUMBER_SHOWN_SIZE];
     number_show(slip_dates_find_number(call->store, record->ticket, call->arena), shown);
-    add(copying, LT(call, MSG_RIGHTS_TICKET), shown);
+    add(copying, say(call, MSG_RIGHTS_TICKET), shown);
     struct query *query =
         db_query(store_db(call->store),
                  "SELECT '', '', " REQUEST_BODY ", 0 FROM request r JOIN op o ON o.n = r.op"
@@ -307,7 +308,7 @@ static void add_ticket(struct copying *copying)
         } else {
             state = say_word(copying, group, query_text(query, 1));
         }
-        add(copying, LT(call, MSG_RIGHTS_STATE), state);
+        add(copying, say(call, MSG_RIGHTS_STATE), state);
         add_answers(copying, body);
         add_consents(copying, body);
     }
@@ -337,7 +338,7 @@ static void add_events(struct copying *copying)
                      "i", copying->record->op);
     while (query_next(query)) {
         add(copying, say_time(call, query_int(query, 0)),
-            LP(call, "%s · %s · %s", LT(call, MSG_RIGHTS_MESSAGE),
+            LP(call, "%s · %s · %s", say(call, MSG_RIGHTS_MESSAGE),
                say_word(copying, "message_template", query_text(query, 1)),
                say_word(copying, "message_state", query_text(query, 2))));
     }
@@ -355,7 +356,7 @@ static void add_entries_of_lists(struct copying *copying)
         for (int i = 0; i < 4; i++) {
             words = care_join(call, words, query_text(query, i));
         }
-        add(copying, LT(call, MSG_RIGHTS_KIND_OFFER_ENTER), words);
+        add(copying, say(call, MSG_RIGHTS_KIND_OFFER_ENTER), words);
     }
     query =
         db_query(db, "SELECT day, minutes FROM volunteer_hours WHERE volunteer = ?1 ORDER BY 1, 2",
@@ -363,7 +364,7 @@ static void add_entries_of_lists(struct copying *copying)
     while (query_next(query)) {
         instant day = instant_of_day((day_number)query_int(query, 0), 0);
         add(copying, text_date_year(call->arena, call->lang, day),
-            LF(call, MSG_RIGHTS_MINUTES, LN(call, query_int(query, 1))));
+            say(call, MSG_RIGHTS_MINUTES, query_int(query, 1)));
     }
 }
 
@@ -371,16 +372,16 @@ static void add_post(struct copying *copying, const struct roster *roster, const
 {
     struct ledger_call *call = copying->call;
     struct roster_view view = {.call = call, .roster = roster};
-    add(copying, LT(call, MSG_ROSTER_POST),
+    add(copying, say(call, MSG_ROSTER_POST),
         roster_term_name(&view, roster->posts, row_text(notes, "post")));
-    add(copying, LT(call, MSG_ROSTER_PLACE), roster_place_name(&view, notes));
-    add(copying, LT(call, MSG_ROSTER_BACKGROUND),
+    add(copying, say(call, MSG_ROSTER_PLACE), roster_place_name(&view, notes));
+    add(copying, say(call, MSG_ROSTER_BACKGROUND),
         roster_term_name(&view, roster->backgrounds, row_text(notes, "background")));
-    add(copying, LT(call, MSG_ROSTER_WAY), roster_way_name(&view, row_text(notes, "way")));
+    add(copying, say(call, MSG_ROSTER_WAY), roster_way_name(&view, row_text(notes, "way")));
     for (size_t i = 0; i < roster->abilities.n; i++) {
         const struct roster_term *one = &roster->abilities.at[i];
         if (json_object_get(json_object_get(notes, "abilities"), one->id) != NULL) {
-            add(copying, LT(call, MSG_ROSTER_CAN), text_in(one->name, call->lang));
+            add(copying, say(call, MSG_ROSTER_CAN), text_in(one->name, call->lang));
         }
     }
     for (size_t i = 0; i < roster->courses.n; i++) {
@@ -415,15 +416,15 @@ static void add_care(struct copying *copying, const struct care_file *file)
 {
     struct ledger_call *call = copying->call;
     struct db *db = store_db(call->store);
-    add(copying, LT(call, MSG_CARE_FILES), say_time(call, file->opened_at));
-    add(copying, LT(call, MSG_CARE_ESCAPE),
-        LT(call, file->is_carried ? MSG_CARE_CARRIED : MSG_CARE_CALLED));
+    add(copying, say(call, MSG_CARE_FILES), say_time(call, file->opened_at));
+    add(copying, say(call, MSG_CARE_ESCAPE),
+        say(call, file->is_carried ? MSG_CARE_CARRIED : MSG_CARE_CALLED));
     add_envelope_of(copying, file->sealed, false);
     struct query *query = db_query(
         db, "SELECT kind FROM care_rhythm WHERE person = ?1 ORDER BY kind", "s", file->person.id);
     while (query_next(query)) {
         const struct care_kind *kind = care_find_kind(copying->plan, query_text(query, 0));
-        add(copying, LT(call, MSG_ADMIN_PAGE_CARE),
+        add(copying, say(call, MSG_ADMIN_PAGE_CARE),
             kind != NULL ? text_in(kind->name, call->lang) : query_text(query, 0));
     }
     query = db_query(db,
@@ -436,7 +437,7 @@ static void add_care(struct copying *copying, const struct care_file *file)
             LP(call, "%s · %s %s",
                say_word(copying, "care_way", query_text(query, ENTRY_COLUMN_WAY)),
                say_word(copying, "care_result", query_text(query, ENTRY_COLUMN_RESULT)),
-               query_text(query, ENTRY_COLUMN_UNDONE)[0] != '\0' ? LT(call, MSG_RIGHTS_UNDONE)
+               query_text(query, ENTRY_COLUMN_UNDONE)[0] != '\0' ? say(call, MSG_RIGHTS_UNDONE)
                                                                  : ""));
         /* The notes of an entry that was taken back may be about somebody else. */
         if (query_text(query, ENTRY_COLUMN_UNDONE)[0] == '\0') {
@@ -453,12 +454,12 @@ static void add_moves(struct copying *copying)
                                    " WHERE person = ?1 OR new_person = ?1 ORDER BY op",
                                    "s", copying->record->id);
     while (query_next(query)) {
-        add(copying, LT(call, MSG_MOVE_ASKED),
+        add(copying, say(call, MSG_MOVE_ASKED),
             LP(call, "%s · %s → %s · %s", say_time(call, query_int(query, 0)),
                care_move_name_station(call->catalogue, query_text(query, 1), call->lang),
                care_move_name_station(call->catalogue, query_text(query, 2), call->lang),
-               LF(call, MSG_CARE_AGREED_BY,
-                  say_word(copying, "care_consent", query_text(query, 3)))));
+               say(call, MSG_CARE_AGREED_BY,
+                   say_word(copying, "care_consent", query_text(query, 3)))));
     }
 }
 
@@ -489,14 +490,14 @@ static void add_sensors(struct copying *copying)
                  "s", copying->record->id);
     while (query_next(query)) {
         if (query_int(query, 1) != 0) {
-            add(copying, say_time(call, query_int(query, 1)), LT(call, MSG_RIGHTS_SENSOR_ALARM));
+            add(copying, say_time(call, query_int(query, 1)), say(call, MSG_RIGHTS_SENSOR_ALARM));
         } else if (sensor_device_find(call->store, query_text(query, 0), &device)) {
-            add(copying, LT(call, MSG_RIGHTS_SENSOR),
+            add(copying, say(call, MSG_RIGHTS_SENSOR),
                 LP(call, "%s · %s · %s – %s",
                    sensor_device_type_name(call->catalogue, &device, call->lang), device.code,
                    say_time(call, device.attached_at),
                    device.detached_at != 0 ? say_time(call, device.detached_at) : ""));
-            add(copying, LT(call, MSG_RIGHTS_SIGN_OF_LIFE),
+            add(copying, say(call, MSG_RIGHTS_SIGN_OF_LIFE),
                 device.life_at != 0 ? say_time(call, device.life_at) : "");
         }
     }
@@ -509,11 +510,11 @@ static void add_resident(struct copying *copying)
     bool has_file = care_file_find(call->store, copying->record->id, &file);
     const struct person *person = &file.person;
     copying->plan = catalogue_find_care(call->catalogue, person->station);
-    add(copying, LT(call, MSG_PEOPLE_ADDRESS),
+    add(copying, say(call, MSG_PEOPLE_ADDRESS),
         people_building_words(call->catalogue, call->lang, person->estate, person->building,
                               call->arena));
-    add(copying, LT(call, MSG_RESIDENT_NUMBER), LN(call, person->number));
-    add(copying, LT(call, MSG_RIGHTS_STATE), people_say_state(call->store, person, call->lang));
+    add(copying, say(call, MSG_RESIDENT_NUMBER), LN(call, person->number));
+    add(copying, say(call, MSG_RIGHTS_STATE), people_say_state(call->store, person, call->lang));
     if (has_file) {
         add_care(copying, &file);
         add_moves(copying);
@@ -529,7 +530,7 @@ size_t rights_copy_record(struct ledger_call *call, const struct rights_record *
                               .is_shown = arena_array(call->arena, record->envelopes_len, 1)};
     bool is_resident = str_equal(record->kind, "resident");
     if (!is_resident) {
-        add(&copying, LT(call, MSG_RESIDENT_DATE), say_time(call, record->at));
+        add(&copying, say(call, MSG_RESIDENT_DATE), say_time(call, record->at));
     }
     add_envelope_of(&copying, record->op, false);
     if (is_resident) {
@@ -557,9 +558,9 @@ size_t rights_copy_record(struct ledger_call *call, const struct rights_record *
 const char *rights_copy_heading(struct ledger_call *call)
 {
     const struct station *station = catalogue_find_station(call->catalogue, call->station);
-    return LF(call, MSG_RIGHTS_COPY_LINE,
-              station != NULL ? text_in(station->name, call->lang) : call->station,
-              say_time(call, call->now));
+    return say(call, MSG_RIGHTS_COPY_LINE,
+               station != NULL ? text_in(station->name, call->lang) : call->station,
+               say_time(call, call->now));
 }
 
 /* ---- the record of a copy ---- */

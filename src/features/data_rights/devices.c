@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/i18n/msg/privacy.h"
+#include "core/i18n/say.h"
 #include "features/sensors/device.h"
 #include "lib/db/db.h"
 
@@ -11,8 +12,9 @@
 
 static const char *describe(struct ledger_call *call, const struct sensor_device *device)
 {
-    return LF(call, MSG_RIGHTS_DEVICE, sensor_device_type_name(call->catalogue, device, call->lang),
-              device->code, device->source);
+    return say(call, MSG_RIGHTS_DEVICE,
+               sensor_device_type_name(call->catalogue, device, call->lang), device->code,
+               device->source);
 }
 
 size_t rights_list_devices(struct ledger_call *call, const char *person, struct rights_device **out)
@@ -28,7 +30,7 @@ size_t rights_list_devices(struct ledger_call *call, const char *person, struct 
         const char *place = sensor_device_place(call->catalogue, &device, call->lang, call->arena);
         (*out)[n++] = (struct rights_device){
             arena_strdup(call->arena, device.id), arena_strdup(call->arena, device.code),
-            describe(call, &device), LF(call, MSG_RIGHTS_DEVICE_KEEP_LINE, place), false};
+            describe(call, &device), say(call, MSG_RIGHTS_DEVICE_KEEP_LINE, place), false};
     }
     query_end(query);
     return n;
@@ -41,8 +43,8 @@ const char *rights_tell_detached(struct ledger_call *call, const char *id)
         !str_equal(device.station, call->station)) {
         return NULL;
     }
-    return LP(call, "%s%s%s", LF(call, MSG_RIGHTS_DEVICE_DETACHED, describe(call, &device)),
-              call->lang == LANG_EN ? " " : "", LT(call, MSG_RIGHTS_DEVICE_DETACH_LINE));
+    return LP(call, "%s%s%s", say(call, MSG_RIGHTS_DEVICE_DETACHED, describe(call, &device)),
+              call->lang == LANG_EN ? " " : "", say(call, MSG_RIGHTS_DEVICE_DETACH_LINE));
 }
 
 bool rights_end_devices(struct store *store, const char *person, const json_t *kept,

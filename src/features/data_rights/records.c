@@ -12,6 +12,7 @@
 #include "core/i18n/msg/forms.h"
 #include "core/i18n/msg/privacy.h"
 #include "core/i18n/phrase.h"
+#include "core/i18n/say.h"
 #include "core/parse/person_name.h"
 #include "core/staff/complaint.h"
 #include "core/staff/member.h"
@@ -41,7 +42,7 @@ struct rights_subject rights_subject_parse(const char *typed, struct arena *aren
 const char *rights_record_label(struct ledger_call *call, const struct rights_record *record)
 {
     const char *kind = text_word(call->lang, "rights_kind", record->kind);
-    kind = kind != NULL ? kind : LT(call, MSG_RIGHTS_KIND_OTHER);
+    kind = kind != NULL ? kind : say(call, MSG_RIGHTS_KIND_OTHER);
     return record->title[0] != '\0' ? LP(call, "%s · %s", kind, record->title) : kind;
 }
 

@@ -7,6 +7,7 @@
 #include "core/i18n/msg/alarms.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/search.h"
+#include "core/i18n/say.h"
 #include "core/pages/ledger.h"
 #include "core/staff/member.h"
 #include "core/store/internal.h"
@@ -69,20 +70,20 @@ void cry_show(struct ledger_call *call, const struct alarm *alarm)
     call->page.up = "alarm";
     const char *taking = NULL;
     if (is_open) {
-        taking = LT(call, MSG_ALARM_NOBODY);
+        taking = say(call, MSG_ALARM_NOBODY);
     } else if (member_find_any(call->store, alarm->closed_by, &taker)) {
-        taking = LF(call, MSG_ESCALATION_TAKEN_BY, taker.name);
+        taking = say(call, MSG_ESCALATION_TAKEN_BY, taker.name);
     }
-    ledger_title(call, LT(call, MSG_CRY_TITLE), taking);
+    ledger_title(call, say(call, MSG_CRY_TITLE), taking);
     bool lacks_reader = cry_lacks_reader(call->store, alarm, call->member);
     ledger_note(call, OUTLINE_CAUTION,
-                LT(call, lacks_reader ? MSG_CRY_NO_READER : MSG_CRISIS_MARK_HINT), NULL);
-    ledger_fact(call, LT(call, MSG_ALARM_RAISED),
+                say(call, lacks_reader ? MSG_CRY_NO_READER : MSG_CRISIS_MARK_HINT), NULL);
+    ledger_fact(call, say(call, MSG_ALARM_RAISED),
                 text_moment(call->arena, call->lang, alarm->raised_at, call->now));
     if (lacks_reader) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "alarm.add_reader",
-                                               .label = LT(call, MSG_CRY_ADD_READER),
+                                               .label = say(call, MSG_CRY_ADD_READER),
                                                .go = LEDGER_TO_WEB "/admin/add"});
         return;
     }
@@ -90,7 +91,7 @@ void cry_show(struct ledger_call *call, const struct alarm *alarm)
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "alarm.request",
                                                .icon = "doc",
-                                               .label = LT(call, MSG_DANGER_SEE_REQUEST),
+                                               .label = say(call, MSG_DANGER_SEE_REQUEST),
                                                .go = words});
         return;
     }
@@ -98,10 +99,10 @@ void cry_show(struct ledger_call *call, const struct alarm *alarm)
                (struct outline_part){.kind = OUTLINE_MAIN,
                                      .id = "alarm.take",
                                      .icon = "check",
-                                     .label = LT(call, MSG_CRY_TAKE),
+                                     .label = say(call, MSG_CRY_TAKE),
                                      .deed = ledger_deed(call, OP_ALARM_TAKE,
                                                          json_pack("{s:s}", "op", alarm->id), NULL,
-                                                         words, LT(call, MSG_ALARM_YOURS))});
+                                                         words, say(call, MSG_ALARM_YOURS))});
 }
 
 /* Closes the alarm for a cry for help in a resident's text when staff take on that alarm or its

@@ -7,6 +7,7 @@
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/register.h"
 #include "core/i18n/msg/staff.h"
+#include "core/i18n/say.h"
 #include "core/store/internal.h"
 #include "features/care/care.h"
 #include "features/care/page.h"
@@ -139,14 +140,13 @@ static const char *wards_words(struct ledger_call *call, const struct ward *ward
         left += !is_absent(&wards[i]) && !is_safe(&wards[i]);
     }
     if (n == 0) {
-        return LT(call, MSG_RESPONSE_NOBODY);
+        return say(call, MSG_RESPONSE_NOBODY);
     }
     int64_t absent = (int64_t)n - at_home;
     return care_join(call,
-                     response_on(call) == NULL
-                         ? LF(call, MSG_PEOPLE_COUNT, LN(call, at_home))
-                         : LF(call, MSG_RESPONSE_WARDS, LN(call, at_home), LN(call, left)),
-                     absent > 0 ? LF(call, MSG_RESPONSE_ABSENT_N, LN(call, absent)) : "");
+                     response_on(call) == NULL ? say(call, MSG_PEOPLE_COUNT, at_home)
+                                               : say(call, MSG_RESPONSE_WARDS, at_home, left),
+                     absent > 0 ? say(call, MSG_RESPONSE_ABSENT_N, absent) : "");
 }
 
 static struct person_details details_of(struct ledger_call *call, const struct person *person)
@@ -164,9 +164,9 @@ static const char *escape_words(struct ledger_call *call, const struct ward *war
 {
     bool has_phone = details->phone[0] != '\0' || details->contact_phone[0] != '\0';
     if (ward->escape == CARE_CARRY) {
-        return LT(call, MSG_RESPONSE_CARRY);
+        return say(call, MSG_RESPONSE_CARRY);
     }
-    return LT(call, has_phone ? MSG_RESPONSE_CALL : MSG_RESPONSE_KNOCK);
+    return say(call, has_phone ? MSG_RESPONSE_CALL : MSG_RESPONSE_KNOCK);
 }
 
 /* Returns its lines on paper. */
@@ -179,7 +179,7 @@ static const char *put_ward(struct ledger_call *call, const struct ward *ward, s
             call->catalogue, call->lang, ward->person->estate, ward->person->building, call->arena);
         door = care_join(call, ward->absence, LP(call, "%s %s", building, door));
     } else if (ward->may_be_out) {
-        door = care_join(call, LT(call, MSG_CARE_WAS_EVACUATED), door);
+        door = care_join(call, say(call, MSG_CARE_WAS_EVACUATED), door);
     }
     const char *phone = text_phone(call->arena, details.phone);
     const char *tag =
@@ -201,7 +201,7 @@ static const char *put_ward(struct ledger_call *call, const struct ward *ward, s
         call, "%s\n%s%s%s\n%s",
         care_join(call, care_join(call, details.name, door), escape_words(call, ward, &details)),
         phone, phone[0] != '\0' && other[0] != '\0' ? " / " : "", other,
-        tag != NULL && is_safe(ward) ? tag : LT(call, MSG_RESPONSE_BOXES));
+        tag != NULL && is_safe(ward) ? tag : say(call, MSG_RESPONSE_BOXES));
 }
 
 static bool is_of_all(const struct ledger_call *call)
@@ -214,7 +214,7 @@ static void put_estates(struct ledger_call *call, const struct ward *wards, size
     ledger_add(call,
                (struct outline_part){.kind = OUTLINE_TAB,
                                      .id = "estate.all",
-                                     .label = LT(call, MSG_STAFF_ALL),
+                                     .label = say(call, MSG_STAFF_ALL),
                                      .state = is_of_all(call) ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
                                      .go = "response/who"});
     for (size_t i = 0; i < n; i++) {
@@ -235,7 +235,7 @@ static void put_estates(struct ledger_call *call, const struct ward *wards, size
 static const char *name_section(struct ledger_call *call, const struct ward *ward)
 {
     return is_absent(ward)
-               ? LT(call, MSG_RESPONSE_ABSENT)
+               ? say(call, MSG_RESPONSE_ABSENT)
                : people_building_words(call->catalogue, call->lang, ward->person->estate,
                                        ward->person->building, call->arena);
 }
@@ -247,7 +247,7 @@ static size_t put_section(struct ledger_call *call, const struct ward *wards, si
     size_t end = at;
     ledger_heading(call, name);
     if (is_absent(&wards[at])) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_RESPONSE_ABSENT_HINT), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_RESPONSE_ABSENT_HINT), NULL);
     }
     for (; end < to && str_equal(name_section(call, &wards[end]), name); end++) {
         lines =
@@ -264,9 +264,9 @@ void response_list_show(struct ledger_call *call)
     const struct person **people =
         (const struct person **)arena_array(call->arena, n + 1, sizeof(const struct person *));
     call->page.up = "response";
-    ledger_title(call, LT(call, MSG_RESPONSE_WHO), wards_words(call, wards, n));
+    ledger_title(call, say(call, MSG_RESPONSE_WHO), wards_words(call, wards, n));
     if (n == 0) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_RESPONSE_WHO_HINT), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_RESPONSE_WHO_HINT), NULL);
         return;
     }
     put_estates(call, wards, n);
@@ -285,9 +285,9 @@ void response_list_show(struct ledger_call *call)
     for (size_t at = slice.from; at < slice.to;) {
         at = put_section(call, listed, at, slice.to);
     }
-    ledger_note(call, OUTLINE_INFO, LT(call, MSG_RESPONSE_WHO_HINT), NULL);
-    call->page.paper.title = LT(call, MSG_RESPONSE_WHO);
-    call->page.paper.foot = LT(call, MSG_RESPONSE_DESTROY);
+    ledger_note(call, OUTLINE_INFO, say(call, MSG_RESPONSE_WHO_HINT), NULL);
+    call->page.paper.title = say(call, MSG_RESPONSE_WHO);
+    call->page.paper.foot = say(call, MSG_RESPONSE_DESTROY);
 }
 
 static void put_check(struct ledger_call *call, const struct ward *ward, const char *id,
@@ -301,13 +301,13 @@ static void put_check(struct ledger_call *call, const struct ward *ward, const c
     ledger_add(call,
                (struct outline_part){.kind = OUTLINE_CHOICE,
                                      .id = LP(call, "ward.%s", id),
-                                     .label = LT(call, label),
+                                     .label = say(call, label),
                                      .line = is_so && ward->said.member[0] != '\0'
                                                  ? response_list_say_when(call, &ward->said)
                                                  : NULL,
                                      .state = is_so ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
                                      .deed = ledger_deed(call, OP_REACH, body, NULL, call->page.up,
-                                                         LT(call, MSG_ALARM_NOTED))});
+                                                         say(call, MSG_ALARM_NOTED))});
 }
 
 bool response_list_show_one(struct ledger_call *call)
@@ -321,14 +321,14 @@ bool response_list_show_one(struct ledger_call *call)
     struct ward ward = ward_of(call, person);
     struct person_details details = details_of(call, person);
     call->page.up = LP(call, "response/who/_/%d", (int)person->number);
-    ledger_title(call, LT(call, MSG_RESPONSE_WHO), escape_words(call, &ward, &details));
+    ledger_title(call, say(call, MSG_RESPONSE_WHO), escape_words(call, &ward, &details));
     struct care_file file;
     (void)care_file_find(call->store, person->id, &file);
     struct care_case one = care_case_of(call, &file);
     one.details = &details;
     (void)care_note_follow_up(call, &one);
-    ledger_fact(call, LT(call, MSG_RESPONSE_NAME), care_join(call, details.name, ward.absence));
-    ledger_fact(call, LT(call, MSG_RESPONSE_HOME),
+    ledger_fact(call, say(call, MSG_RESPONSE_NAME), care_join(call, details.name, ward.absence));
+    ledger_fact(call, say(call, MSG_RESPONSE_HOME),
                 care_join(call,
                           people_building_words(call->catalogue, call->lang, person->estate,
                                                 person->building, call->arena),
@@ -362,8 +362,8 @@ bool response_list_warn(struct ledger_call *call)
     }
     if (left > 0) {
         call->page.outline.line = NULL;
-        ledger_note(call, OUTLINE_WRONG, LF(call, MSG_CARE_RESPONSE_LEFT, LN(call, left)),
-                    LT(call, MSG_CARE_RESPONSE_LEFT_HINT));
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_CARE_RESPONSE_LEFT, left),
+                    say(call, MSG_CARE_RESPONSE_LEFT_HINT));
         ledger_tool(call, "response.who", "phone", MSG_RESPONSE_WHO, "response/who");
     }
     return left > 0;

@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/alarms.h"
 #include "core/i18n/msg/intake.h"
+#include "core/i18n/say.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"
 #include "features/escalation/reach.h"
@@ -29,10 +30,10 @@ static const char *say_outcome(struct ledger_call *call, const struct notificati
         outcome = why;
     } else if (notification_code_is_limit(entry->code)) {
         /* It was never sent, even if a later round or the taking has withdrawn it since. */
-        outcome = LF(call, MSG_CALL_TOLD_BECAUSE,
-                     text_word(call->lang, "alarm_told",
-                               entry->state <= NOTIFICATION_SENDING ? "queued" : "failed"),
-                     why);
+        outcome = say(call, MSG_CALL_TOLD_BECAUSE,
+                      text_word(call->lang, "alarm_told",
+                                entry->state <= NOTIFICATION_SENDING ? "queued" : "failed"),
+                      why);
     }
     return LP(call, "%s · %s", outcome,
               text_moment(call->arena, call->lang, entry->state_at, call->now));
@@ -43,7 +44,8 @@ static const char *name_way(const struct ledger_call *call, const struct notific
     if (entry->way == MESSAGING_POST) {
         return entry->channel;
     }
-    return LT(call, entry->way == MESSAGING_CALL ? MSG_ESCALATION_BY_CALL : MSG_ESCALATION_BY_TEXT);
+    return say(call,
+               entry->way == MESSAGING_CALL ? MSG_ESCALATION_BY_CALL : MSG_ESCALATION_BY_TEXT);
 }
 
 /* One line for all rounds: the first message that was accepted, or else the latest attempt. If a
@@ -64,13 +66,13 @@ static void put_route(struct ledger_call *call, const struct notification_entry 
     const char *way = name_way(call, shown);
     const char *outcome = say_outcome(call, shown);
     if (sent > 1) {
-        outcome = LF(call, MSG_ESCALATION_TIMES, outcome, LN(call, sent));
+        outcome = say(call, MSG_ESCALATION_TIMES, outcome, sent);
     }
     if (latest != shown &&
         (notification_code_is_limit(latest->code) || notification_code_is_missed(latest->code) ||
          (advice_is_unconfirmed(shown) && latest->state == NOTIFICATION_SENT &&
           !advice_is_unconfirmed(latest)))) {
-        outcome = LF(call, MSG_CALL_TOLD_LATEST, outcome, say_outcome(call, latest));
+        outcome = say(call, MSG_CALL_TOLD_LATEST, outcome, say_outcome(call, latest));
     }
     ledger_fact(
         call,
@@ -83,13 +85,13 @@ void escalation_describe_alarm(struct ledger_call *call, const char *alarm)
     if (!is_hub(call->store)) {
         struct reach reach; /* A kiosk without a network has only the hub's summary. */
         reach_find(call->store, REACH_ALARM, alarm, &reach);
-        ledger_fact(call, LT(call, MSG_ESCALATION_TOLD), reach.names[call->lang]);
+        ledger_fact(call, say(call, MSG_ESCALATION_TOLD), reach.names[call->lang]);
         return;
     }
     struct notification_entry *entries = NULL;
     size_t n = notification_list(call->store, REACH_ALARM, alarm, call->arena, &entries);
     if (n > 0) {
-        ledger_heading(call, LT(call, MSG_ESCALATION_TOLD));
+        ledger_heading(call, say(call, MSG_ESCALATION_TOLD));
     }
     for (size_t i = 0; i < n; i++) {
         size_t first = 0;

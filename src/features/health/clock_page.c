@@ -6,6 +6,7 @@
 
 #include "core/domain/calendar.h"
 #include "core/i18n/msg/backups.h"
+#include "core/i18n/say.h"
 #include "core/pages/ledger.h"
 #include "core/staff/right.h"
 #include "core/store/internal.h"
@@ -14,8 +15,7 @@
 static const char *say_date(struct ledger_call *call, instant at)
 {
     struct date date = date_of_day(day_of_instant(at));
-    return LF(call, MSG_CLOCK_DOUBT_DATE, LP(call, "%d", date.year), LN(call, date.month),
-              LN(call, date.day));
+    return say(call, MSG_CLOCK_DOUBT_DATE, LP(call, "%d", date.year), date.month, date.day);
 }
 
 static void remind(struct ledger_call *call)
@@ -26,8 +26,8 @@ static void remind(struct ledger_call *call)
                              .id = "clock.doubt",
                              .tone = OUTLINE_WRONG,
                              .icon = "clock",
-                             .label = LF(call, MSG_CLOCK_DOUBT_ASK, say_date(call, call->now)),
-                             .line = LT(call, MSG_CLOCK_DOUBT_LINE),
+                             .label = say(call, MSG_CLOCK_DOUBT_ASK, say_date(call, call->now)),
+                             .line = say(call, MSG_CLOCK_DOUBT_LINE),
                              .go = "clock"});
     }
 }
@@ -38,21 +38,21 @@ static bool show(struct ledger_call *call)
     if (believed == 0) {
         return false;
     }
-    ledger_title(call, LF(call, MSG_CLOCK_DOUBT_ASK, say_date(call, call->now)), NULL);
+    ledger_title(call, say(call, MSG_CLOCK_DOUBT_ASK, say_date(call, call->now)), NULL);
     call->page.up = LEDGER_TO_DESK;
-    ledger_note(call, OUTLINE_CAUTION, LF(call, MSG_CLOCK_DOUBT_WHY, say_date(call, believed)),
-                LT(call, MSG_CLOCK_DOUBT_WAITS));
-    ledger_note(call, OUTLINE_INFO, LT(call, MSG_CLOCK_DOUBT_IF_WRONG), NULL);
+    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CLOCK_DOUBT_WHY, say_date(call, believed)),
+                say(call, MSG_CLOCK_DOUBT_WAITS));
+    ledger_note(call, OUTLINE_INFO, say(call, MSG_CLOCK_DOUBT_IF_WRONG), NULL);
     if (ledger_may(call, RIGHT_ADMINISTER, "")) {
         json_t *body = json_pack("{sI}", "at", (json_int_t)call->now);
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_MAIN,
                              .id = "clock.confirm",
-                             .label = LT(call, MSG_CLOCK_DOUBT_CONFIRM),
+                             .label = say(call, MSG_CLOCK_DOUBT_CONFIRM),
                              .deed = ledger_deed(call, OP_CLOCK_CONFIRM, body, NULL, LEDGER_TO_DESK,
-                                                 LT(call, MSG_CLOCK_DOUBT_CONFIRMED))});
+                                                 say(call, MSG_CLOCK_DOUBT_CONFIRMED))});
     } else {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_CLOCK_DOUBT_ASK_MANAGER), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_CLOCK_DOUBT_ASK_MANAGER), NULL);
     }
     return true;
 }

@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "core/i18n/msg/lending.h"
+#include "core/i18n/say.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"
 #include "features/lending/loan_list.h"
@@ -102,7 +103,7 @@ static void show_list(struct ledger_call *call)
         db_query(call->store->db, SELECT_LOANS OVERDUE_AT_STATION " ORDER BY due_at, op", "si",
                  call->station, call->now);
     size_t n = 0;
-    ledger_title(call, LT(call, MSG_LOANS_TITLE), NULL);
+    ledger_title(call, say(call, MSG_LOANS_TITLE), NULL);
     for (; query_next(query); n++) {
         struct loan loan = read_loan(query);
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
@@ -114,7 +115,7 @@ static void show_list(struct ledger_call *call)
     }
     query_end(query);
     if (n == 0) {
-        ledger_note(call, OUTLINE_GOOD, LT(call, MSG_LOANS_NONE), NULL);
+        ledger_note(call, OUTLINE_GOOD, say(call, MSG_LOANS_NONE), NULL);
     }
 }
 
@@ -132,21 +133,21 @@ static void add_borrower(struct ledger_call *call, const struct loan *loan)
     json_auto_t *person = ledger_open(call, loan->op);
     const char *phone = row_text(person, "phone");
     if (phone[0] == '\0') {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_LOANS_NO_PHONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_LOANS_NO_PHONE), NULL);
     } else if (str_equal(call->args[1], "phone") && has_just_looked(call, loan)) {
-        ledger_fact(call, LT(call, MSG_LOANS_NAME), row_text(person, "name"));
-        ledger_fact(call, LT(call, MSG_LOANS_PHONE), text_phone(call->arena, phone));
+        ledger_fact(call, say(call, MSG_LOANS_NAME), row_text(person, "name"));
+        ledger_fact(call, say(call, MSG_LOANS_PHONE), text_phone(call->arena, phone));
     } else {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_LOANS_LOOK_HINT), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_LOANS_LOOK_HINT), NULL);
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_MAIN,
                              .id = "loan.look",
                              .icon = "phone",
-                             .label = LT(call, MSG_LOANS_LOOK),
+                             .label = say(call, MSG_LOANS_LOOK),
                              .deed = ledger_deed(call, OP_LOAN_LOOK,
                                                  json_pack("{ss}", "ticket", loan->ticket), NULL,
                                                  LP(call, OVERDUE_PATH "%s/phone", loan->ticket),
-                                                 LT(call, MSG_LOANS_LOOK_SAID))});
+                                                 say(call, MSG_LOANS_LOOK_SAID))});
     }
 }
 
@@ -157,7 +158,7 @@ static void add_readers(struct ledger_call *call, const struct loan *loan)
         loan->ticket);
     for (size_t n = 0; query_next(query); n++) {
         if (n == 0) {
-            ledger_heading(call, LT(call, MSG_LOANS_READERS));
+            ledger_heading(call, say(call, MSG_LOANS_READERS));
         }
         ledger_add(call,
                    (struct outline_part){.kind = OUTLINE_ROW,
@@ -184,13 +185,13 @@ static bool show(struct ledger_call *call)
     }
     call->page.up = "loans";
     ledger_title(call, name_of(call, &loan), NULL);
-    ledger_fact(call, LT(call, MSG_LOANS_LENT_AT), moment_of(call, loan.lent_at));
-    ledger_fact(call, LT(call, MSG_LOANS_DUE_AT), moment_of(call, loan.due_at));
+    ledger_fact(call, say(call, MSG_LOANS_LENT_AT), moment_of(call, loan.lent_at));
+    ledger_fact(call, say(call, MSG_LOANS_DUE_AT), moment_of(call, loan.due_at));
     if (loan.is_over || loan.due_at >= call->now) {
         ledger_note(call, OUTLINE_INFO,
-                    LT(call, loan.is_over ? MSG_LOANS_IS_OVER : MSG_LOANS_NOT_LATE), NULL);
+                    say(call, loan.is_over ? MSG_LOANS_IS_OVER : MSG_LOANS_NOT_LATE), NULL);
     } else if (call->keys == NULL) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_LOANS_OFFLINE), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_LOANS_OFFLINE), NULL);
     } else {
         add_borrower(call, &loan);
     }
@@ -211,8 +212,8 @@ static void offer(struct ledger_call *call)
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "ledger.loans",
                                                .icon = "clock",
-                                               .label = LT(call, MSG_LOANS_TITLE),
-                                               .line = LF(call, MSG_LOANS_LINE, LN(call, n)),
+                                               .label = say(call, MSG_LOANS_TITLE),
+                                               .line = say(call, MSG_LOANS_LINE, n),
                                                .go = "loans"});
     }
 }

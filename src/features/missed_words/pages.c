@@ -6,6 +6,7 @@
 #include "core/content/catalogue/search_items.h"
 #include "core/content/diff/edit.h"
 #include "core/i18n/msg/search.h"
+#include "core/i18n/say.h"
 #include "features/missed_words/tally.h"
 #include "features/publishing/publication.h"
 
@@ -111,37 +112,36 @@ static void add_attached(const struct builder *builder)
             continue;
         }
         if (!has_heading) {
-            ledger_heading(call, LT(call, MSG_MISSED_WORDS_ATTACHED));
+            ledger_heading(call, say(call, MSG_MISSED_WORDS_ATTACHED));
             has_heading = true;
         }
         const char *name = item_name(builder, json_word(subject, "leads_to"));
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .label = tally_spell(words, call->arena),
-                                               .line = LF(call, MSG_MISSED_WORDS_FINDS, name)});
+                                               .line = say(call, MSG_MISSED_WORDS_FINDS, name)});
         ledger_add(call,
                    (struct outline_part){
                        .kind = OUTLINE_BUTTON,
                        .id = LP(call, "detach.%s", id),
-                       .label = LT(call, MSG_MISSED_WORDS_DETACH),
-                       .deed = publish(call, subject, NULL, LT(call, MSG_MISSED_WORDS_DETACHED))});
+                       .label = say(call, MSG_MISSED_WORDS_DETACH),
+                       .deed = publish(call, subject, NULL, say(call, MSG_MISSED_WORDS_DETACHED))});
     }
 }
 
 static const char *describe(struct ledger_call *call, const struct tally *tally)
 {
-    return LF(call, MSG_MISSED_WORDS_VISITS, LN(call, tally->visits),
-              text_day(call->arena, call->lang, tally->last_at));
+    return say(call, MSG_MISSED_WORDS_VISITS, tally->visits,
+               text_day(call->arena, call->lang, tally->last_at));
 }
 
 static void show_list(const struct builder *builder)
 {
     struct ledger_call *call = builder->call;
     size_t shown = 0;
-    ledger_title(call, LT(call, MSG_MISSED_WORDS_TITLE),
-                 LF(call, MSG_MISSED_WORDS_RULE, LN(call, MISSED_WORDS_DAYS),
-                    LN(call, MISSED_WORDS_VISITS)));
+    ledger_title(call, say(call, MSG_MISSED_WORDS_TITLE),
+                 say(call, MSG_MISSED_WORDS_RULE, MISSED_WORDS_DAYS, MISSED_WORDS_VISITS));
     if (call->keys == NULL) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_MISSED_WORDS_OFFLINE), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_MISSED_WORDS_OFFLINE), NULL);
         return;
     }
     for (size_t i = 0; i < builder->tallies_n; i++) {
@@ -157,7 +157,7 @@ static void show_list(const struct builder *builder)
         }
     }
     if (shown == 0) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_MISSED_WORDS_NONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_MISSED_WORDS_NONE), NULL);
     }
     add_attached(builder);
 }
@@ -175,8 +175,8 @@ static void add_item(struct ledger_call *call, const char *words, const struct s
                (struct outline_part){
                    .kind = OUTLINE_BUTTON,
                    .id = LP(call, "to.%s.%s", content_kind_word(item->kind), item->id),
-                   .label = LT(call, MSG_MISSED_WORDS_ATTACH),
-                   .deed = publish(call, NULL, subject, LF(call, MSG_MISSED_WORDS_SAID, name))});
+                   .label = say(call, MSG_MISSED_WORDS_ATTACH),
+                   .deed = publish(call, NULL, subject, say(call, MSG_MISSED_WORDS_SAID, name))});
 }
 
 static void add_dismissal(struct ledger_call *call, const char *words)
@@ -184,12 +184,12 @@ static void add_dismissal(struct ledger_call *call, const char *words)
     struct ledger_deed *deed =
         ledger_deed(call, OP_SEARCH_DISMISS, json_pack("{ss}", "station", call->station),
                     json_pack("{ss}", "words", words), LIST_PATH,
-                    LF(call, MSG_MISSED_WORDS_DISMISSED, LN(call, MISSED_WORDS_DAYS)));
+                    say(call, MSG_MISSED_WORDS_DISMISSED, MISSED_WORDS_DAYS));
     deed->erase_days = MISSED_WORDS_DAYS;
     ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
                                            .id = "words.dismiss",
                                            .icon = "close",
-                                           .label = LT(call, MSG_MISSED_WORDS_DISMISS),
+                                           .label = say(call, MSG_MISSED_WORDS_DISMISS),
                                            .deed = deed});
 }
 
@@ -197,13 +197,13 @@ static void show_choice(const struct builder *builder, const struct tally *tally
 {
     struct ledger_call *call = builder->call;
     call->page.up = LIST_PATH;
-    ledger_title(call, LF(call, MSG_MISSED_WORDS_ASK, tally_spell(tally->words, call->arena)),
-                 LT(call, MSG_MISSED_WORDS_PUBLIC));
+    ledger_title(call, say(call, MSG_MISSED_WORDS_ASK, tally_spell(tally->words, call->arena)),
+                 say(call, MSG_MISSED_WORDS_PUBLIC));
     for (int tab = 0; tab < TABS; tab++) {
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_TAB,
                              .id = LP(call, "tab.%s", tabs[tab].word),
-                             .label = LT(call, tabs[tab].label),
+                             .label = say(call, tabs[tab].label),
                              .state = tab == (int)shown ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
                              .go = LP(call, LIST_PATH "/%s/%s", tally->id, tabs[tab].word)});
     }
@@ -268,8 +268,8 @@ static void offer(struct ledger_call *call)
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "ledger.missed_words",
                                                .icon = "search",
-                                               .label = LT(call, MSG_MISSED_WORDS_TITLE),
-                                               .line = LT(call, MSG_MISSED_WORDS_LINE),
+                                               .label = say(call, MSG_MISSED_WORDS_TITLE),
+                                               .line = say(call, MSG_MISSED_WORDS_LINE),
                                                .go = LIST_PATH});
     }
 }

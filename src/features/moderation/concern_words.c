@@ -12,6 +12,7 @@
 #include "core/domain/request_sql.h"
 #include "core/i18n/msg/neighbours.h"
 #include "core/i18n/msg/privacy.h"
+#include "core/i18n/say.h"
 #include "core/pages/ledger.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
@@ -176,7 +177,7 @@ static void add_concerns(struct ledger_call *call, const struct request_kind *ki
                        .line = is_written ? arena_strdup(call->arena,
                                                          query_text(query, CONCERN_COLUMN_WORDS))
                                           : NULL,
-                       .tag = is_written ? NULL : LT(call, MSG_CONCERN_WORDS_MISSING),
+                       .tag = is_written ? NULL : say(call, MSG_CONCERN_WORDS_MISSING),
                        .tone = OUTLINE_CAUTION,
                        .go = LP(call, "concerns/%s", query_text(query, CONCERN_COLUMN_TICKET))});
     }
@@ -184,14 +185,14 @@ static void add_concerns(struct ledger_call *call, const struct request_kind *ki
 
 static void show_list(struct ledger_call *call)
 {
-    ledger_title(call, LT(call, MSG_CONCERN_WORDS_TITLE), LT(call, MSG_CONCERN_WORDS_PRIVATE));
+    ledger_title(call, say(call, MSG_CONCERN_WORDS_TITLE), say(call, MSG_CONCERN_WORDS_PRIVATE));
     for (size_t i = 0; i < call->catalogue->requests_len; i++) {
         if (is_public_here(call, &call->catalogue->requests[i])) {
             add_concerns(call, &call->catalogue->requests[i]);
         }
     }
     if (call->page.outline.n == 0) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_CONCERN_WORDS_NONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_CONCERN_WORDS_NONE), NULL);
     }
 }
 
@@ -212,11 +213,11 @@ static const char *find_name(struct ledger_call *call, int64_t op, const char *w
 static const char *explain_leak(struct ledger_call *call, int64_t op, const char *words)
 {
     if (public_words_have_phone(words)) {
-        return LT(call, MSG_PUBLIC_WORDS_HAS_PHONE);
+        return say(call, MSG_PUBLIC_WORDS_HAS_PHONE);
     }
     const char *word = find_telling_word(call->catalogue, call->station, words);
     word = word != NULL ? word : find_name(call, op, words);
-    return word != NULL ? LF(call, MSG_PUBLIC_WORDS_TELLS, word) : NULL;
+    return word != NULL ? say(call, MSG_PUBLIC_WORDS_TELLS, word) : NULL;
 }
 
 static bool show_last_look(struct ledger_call *call, const struct closed_concern *concern)
@@ -226,28 +227,28 @@ static bool show_last_look(struct ledger_call *call, const struct closed_concern
         return false;
     }
     const char *leak = explain_leak(call, concern->op, words);
-    ledger_title(call, LT(call, MSG_CONCERN_WORDS_ASK), NULL);
-    ledger_fact(call, LT(call, MSG_RIGHTS_TICKET), show_number(call, call->args[0]));
-    ledger_fact(call, LT(call, MSG_WALL_DESK_READS), words);
+    ledger_title(call, say(call, MSG_CONCERN_WORDS_ASK), NULL);
+    ledger_fact(call, say(call, MSG_RIGHTS_TICKET), show_number(call, call->args[0]));
+    ledger_fact(call, say(call, MSG_WALL_DESK_READS), words);
     if (leak != NULL) {
         ledger_add(
             call, (struct outline_part){.tone = OUTLINE_WRONG, .label = leak, .is_personal = true});
         ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                                .id = "concern.rewrite",
                                                .icon = "pencil",
-                                               .label = LT(call, MSG_WALL_DESK_REWRITE),
+                                               .label = say(call, MSG_WALL_DESK_REWRITE),
                                                .go = call->page.up});
         return true;
     }
     json_t *body = json_pack("{ss ss}", "ticket", call->args[0], "zh", words);
-    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CONCERN_WORDS_HINT), NULL);
+    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CONCERN_WORDS_HINT), NULL);
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_MAIN,
                          .id = "concern.publish",
                          .icon = "check",
-                         .label = LT(call, MSG_CONCERN_WORDS_PUBLISH),
+                         .label = say(call, MSG_CONCERN_WORDS_PUBLISH),
                          .deed = ledger_deed(call, OP_CONCERN_WORDS, body, NULL, "concerns",
-                                             LT(call, MSG_CONCERN_WORDS_PUBLISHED))});
+                                             say(call, MSG_CONCERN_WORDS_PUBLISHED))});
     return true;
 }
 
@@ -271,8 +272,8 @@ static bool show(struct ledger_call *call)
     if (call->args[1][0] != '\0') {
         return str_equal(call->args[1], "look") && show_last_look(call, &concern);
     }
-    ledger_title(call, LT(call, MSG_CONCERN_WORDS_ASK), LT(call, MSG_CONCERN_WORDS_HINT));
-    ledger_fact(call, LT(call, MSG_RIGHTS_TICKET), show_number(call, ticket));
+    ledger_title(call, say(call, MSG_CONCERN_WORDS_ASK), say(call, MSG_CONCERN_WORDS_HINT));
+    ledger_fact(call, say(call, MSG_RIGHTS_TICKET), show_number(call, ticket));
     ledger_ask(call, (struct ledger_input){.kind = LEDGER_TEXT,
                                            .name = "words",
                                            .text = arena_strdup(call->arena, concern.words),
@@ -289,8 +290,8 @@ static void offer(struct ledger_call *call)
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "ledger.concerns",
                                                .icon = "megaphone",
-                                               .label = LT(call, MSG_CONCERN_WORDS_TITLE),
-                                               .line = LT(call, MSG_CONCERN_WORDS_LINE),
+                                               .label = say(call, MSG_CONCERN_WORDS_TITLE),
+                                               .line = say(call, MSG_CONCERN_WORDS_LINE),
                                                .go = "concerns"});
     }
 }

@@ -8,6 +8,7 @@
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/neighbours.h"
 #include "core/i18n/msg/requests.h"
+#include "core/i18n/say.h"
 #include "core/staff/member.h"
 #include "core/store/envelopes/typed.h"
 #include "core/store/internal.h"
@@ -59,7 +60,7 @@ static const char *name_photo(struct ledger_call *call, const struct strike_targ
     size_t n = request_photos_list(call->store, target->ref, call->arena, &photos);
     for (size_t i = 0; i < n; i++) {
         if (photos[i].op == target->op) {
-            return LF(call, MSG_PHOTOS_NUMBER, LN(call, (int64_t)i + 1));
+            return say(call, MSG_PHOTOS_NUMBER, (int64_t)i + 1);
         }
     }
     return NULL;
@@ -78,7 +79,7 @@ static void describe_step(struct ledger_call *call, const struct strike_target *
     const char *by = arena_strdup(call->arena, query_text(query, 1));
     query_end(query);
     const char *who =
-        by[0] != '\0' ? ledger_member_name(call, by) : LT(call, MSG_REQUESTS_RESIDENT);
+        by[0] != '\0' ? ledger_member_name(call, by) : say(call, MSG_REQUESTS_RESIDENT);
     const char *about =
         join(call, who, text_moment(call->arena, call->lang, target->at, call->now));
     const char *photo = name_photo(call, target);
@@ -134,7 +135,7 @@ static void add_targets(struct ledger_call *call, enum strike_what what,
     }
     if (n == 0) {
         ledger_note(call, OUTLINE_INFO,
-                    LT(call, what == STRIKE_STEP ? MSG_STRIKE_NOTHING : MSG_STRIKE_NONE), NULL);
+                    say(call, what == STRIKE_STEP ? MSG_STRIKE_NOTHING : MSG_STRIKE_NONE), NULL);
     }
 }
 
@@ -154,7 +155,7 @@ static void add_year(struct ledger_call *call, enum strike_what what)
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "texts.earlier",
                                                .icon = "calendar",
-                                               .label = LT(call, MSG_RECAP_EARLIER),
+                                               .label = say(call, MSG_RECAP_EARLIER),
                                                .go = list_path(call, what, earlier)});
     }
 }
@@ -162,7 +163,7 @@ static void add_year(struct ledger_call *call, enum strike_what what)
 static void show_public(struct ledger_call *call, enum strike_what shown)
 {
     call->page.up = "";
-    ledger_title(call, LT(call, MSG_STRIKE_TITLE), LT(call, MSG_STRIKE_TICKETS));
+    ledger_title(call, say(call, MSG_STRIKE_TITLE), say(call, MSG_STRIKE_TICKETS));
     for (int what = 0; what < STRIKE_STEP; what++) {
         const char *word = strike_what_word((enum strike_what)what);
         ledger_add(call, (struct outline_part){.kind = OUTLINE_TAB,
@@ -179,8 +180,8 @@ static void show_steps(struct ledger_call *call)
 {
     const char *ticket = call->args[ARG_REF];
     call->page.up = LP(call, LEDGER_TO_MATTER "%s", ticket);
-    ledger_title(call, LT(call, MSG_STRIKE_WHICH),
-                 is_confidential(call, ticket) ? LT(call, MSG_STRIKE_CONFIDENTIAL) : NULL);
+    ledger_title(call, say(call, MSG_STRIKE_WHICH),
+                 is_confidential(call, ticket) ? say(call, MSG_STRIKE_CONFIDENTIAL) : NULL);
     struct strike_target *all = NULL;
     size_t n = strike_list(call->store, STRIKE_STEP, call->station, ticket, call->arena, &all);
     add_targets(call, STRIKE_STEP, all, n);
@@ -196,16 +197,16 @@ static bool ask_once_more(struct ledger_call *call, enum strike_what what)
     json_t *body = json_pack("{ss ss ss ss}", "station", call->station, "what",
                              strike_what_word(what), "ref", target.ref, "part", target.part);
     call->page.up = list_path(call, what, day_of_instant(target.at));
-    ledger_title(call, LT(call, MSG_STRIKE_TITLE), NULL);
+    ledger_title(call, say(call, MSG_STRIKE_TITLE), NULL);
     ledger_add(call, describe(call, &target));
-    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_STRIKE_SURE), LT(call, MSG_STRIKE_SURE_LINE));
+    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_STRIKE_SURE), say(call, MSG_STRIKE_SURE_LINE));
     ledger_add(call,
                (struct outline_part){.kind = OUTLINE_MAIN,
                                      .id = "text.strike",
                                      .icon = "trash",
-                                     .label = LT(call, MSG_STRIKE_DO),
+                                     .label = say(call, MSG_STRIKE_DO),
                                      .deed = ledger_deed(call, OP_STRIKE, body, NULL, call->page.up,
-                                                         LT(call, MSG_STRIKE_DONE))});
+                                                         say(call, MSG_STRIKE_DONE))});
     return true;
 }
 
@@ -251,8 +252,8 @@ static void offer(struct ledger_call *call)
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "ledger.strike",
                                                .icon = "trash",
-                                               .label = LT(call, MSG_STRIKE_TITLE),
-                                               .line = LT(call, MSG_STRIKE_LINE),
+                                               .label = say(call, MSG_STRIKE_TITLE),
+                                               .line = say(call, MSG_STRIKE_LINE),
                                                .go = "strike"});
     }
 }

@@ -6,6 +6,7 @@
 #include "core/i18n/msg/jobs.h"
 #include "core/i18n/msg/messages.h"
 #include "core/i18n/msg/tables.h"
+#include "core/i18n/say.h"
 #include "core/pages/form.h"
 #include "features/matching/content.h"
 #include "features/notifications/pages.h"
@@ -50,17 +51,17 @@ static const char *add_field(const struct form *form, const struct form_field *f
     const char *value = ledger_field(
         call, (struct ledger_field){.kind = is_secret ? LEDGER_FIELD_SECRET : LEDGER_FIELD_TEXT,
                                     .name = field->name,
-                                    .label = LT(call, field->label),
-                                    .hint = LT(call, field->help),
+                                    .label = say(call, field->label),
+                                    .hint = say(call, field->help),
                                     .is_optional = (field->flags & OPTIONAL) != 0,
                                     .width = is_secret ? 4 : 2});
     if (value[0] != '\0' && str_equal(field->name, "caller") && !messaging_caller_is_valid(value)) {
-        ledger_field_error(call, field->name, LT(call, MSG_CHANNEL_CALLER_WRONG));
+        ledger_field_error(call, field->name, say(call, MSG_CHANNEL_CALLER_WRONG));
     }
     if (str_equal(field->name, "url") && !messaging_url_is_official(kind, value)) {
         ledger_field_error(
             call, field->name,
-            LF(call, MSG_CHANNEL_URL_WRONG, messaging_official_url(kind, MESSAGING_POST)));
+            say(call, MSG_CHANNEL_URL_WRONG, messaging_official_url(kind, MESSAGING_POST)));
     }
     return value;
 }
@@ -79,7 +80,7 @@ static const struct ledger_deed *make_deed(const struct form *form, const char *
     }
     return ledger_deed(call, OP_CHANNEL_ADD, body, account,
                        LP(call, MESSAGES_CHANNELS "/%s", form->channel.id),
-                       LT(call, MSG_CHANNEL_SAVED));
+                       say(call, MSG_CHANNEL_SAVED));
 }
 
 static void show_form(struct form *form)
@@ -90,17 +91,17 @@ static void show_form(struct form *form)
     ledger_title(call, message_pages_kind(call, form->channel.kind), NULL);
     if (form->channel.party[0] != '\0') {
         ledger_note(call, OUTLINE_INFO,
-                    LF(call, MSG_PARTY_ONLY_FOR, message_pages_party(call, form->channel.party)),
-                    LT(call, MSG_PARTY_ROBOTS_LINE));
+                    say(call, MSG_PARTY_ONLY_FOR, message_pages_party(call, form->channel.party)),
+                    say(call, MSG_PARTY_ROBOTS_LINE));
     }
     for (size_t i = 0; form->fields[i].name != NULL; i++) {
         form->values[i] = add_field(form, &form->fields[i]);
     }
-    ledger_submit(call, "channel.save", LT(call, MSG_FIELDS_SAVE),
+    ledger_submit(call, "channel.save", say(call, MSG_FIELDS_SAVE),
                   make_deed(form, form->channel.station));
     if (form->channel.party[0] == '\0' && form->is_new && call->member->station[0] == '\0' &&
         call->catalogue->stations_len > 1) {
-        ledger_submit(call, "channel.save_all", LT(call, MSG_CHANNEL_SAVE_FOR_ALL),
+        ledger_submit(call, "channel.save_all", say(call, MSG_CHANNEL_SAVE_FOR_ALL),
                       make_deed(form, ""));
     }
 }

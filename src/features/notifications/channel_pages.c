@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/jobs.h"
 #include "core/i18n/msg/messages.h"
+#include "core/i18n/say.h"
 #include "features/notifications/advice.h"
 #include "features/notifications/pages.h"
 #include "features/notifications/trial.h"
@@ -29,11 +30,11 @@ static const char *describe_scope(struct ledger_call *call, const struct channel
 {
     if (channel->party[0] != '\0') {
         return LP(call, "%s · %s", channel->id,
-                  LF(call, MSG_PARTY_ONLY_FOR, message_pages_party(call, channel->party)));
+                  say(call, MSG_PARTY_ONLY_FOR, message_pages_party(call, channel->party)));
     }
     return channel->station[0] != '\0'
                ? LP(call, "%s", channel->id)
-               : LP(call, "%s · %s", channel->id, LT(call, MSG_CHANNEL_ALL_STATIONS));
+               : LP(call, "%s · %s", channel->id, say(call, MSG_CHANNEL_ALL_STATIONS));
 }
 
 /* ---- the list ---- */
@@ -61,7 +62,7 @@ void channel_pages_add_row(struct ledger_call *call, const struct channel *chann
                               ? webhook_count_undelivered(call->store, channel->id, call->station)
                               : 0;
     if (undelivered > 0) {
-        line = LP(call, "%s · %s", line, LF(call, MSG_WEBHOOK_UNDELIVERED, LN(call, undelivered)));
+        line = LP(call, "%s · %s", line, say(call, MSG_WEBHOOK_UNDELIVERED, undelivered));
     }
     enum outline_tone tone = OUTLINE_INFO;
     if (is_failing) {
@@ -79,7 +80,7 @@ void channel_pages_add_row(struct ledger_call *call, const struct channel *chann
                                ? LP(call, "%s · %s", line,
                                     advice_for(call->lang, channel->last_failure.code).problem)
                                : line,
-                   .tag = LT(call, state),
+                   .tag = say(call, state),
                    .tone = tone,
                    .go = path_of(call, channel, "")});
 }
@@ -90,8 +91,8 @@ static void show_list(struct ledger_call *call)
     size_t n = channel_list(call->store, call->station, call->arena, &channels);
     message_pages_begin(call, MESSAGES_CHANNELS);
     if (n == 0) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CHANNEL_NONE),
-                    LT(call, MSG_CHANNEL_NONE_LINE));
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CHANNEL_NONE),
+                    say(call, MSG_CHANNEL_NONE_LINE));
     }
     for (size_t i = 0; i < n; i++) {
         channel_pages_add_row(call, &channels[i]);
@@ -100,10 +101,10 @@ static void show_list(struct ledger_call *call)
         ledger_tool(call, "channel.parties", "wrench", MSG_PARTY_ROBOTS, MESSAGES_PARTIES);
     }
     if (!channel_may_manage(call->member, call->station) || call->memory == NULL) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_CHANNEL_AT_PC), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_CHANNEL_AT_PC), NULL);
         return;
     }
-    ledger_heading(call, LT(call, MSG_CHANNEL_ADD));
+    ledger_heading(call, say(call, MSG_CHANNEL_ADD));
     for (enum messaging_kind kind = 0; kind < MESSAGING_KIND_COUNT; kind++) {
         if (kind != MESSAGING_WEBHOOK) {
             const char *name = messaging_kind_name(kind);
@@ -132,9 +133,9 @@ static void add_test_tool(struct ledger_call *call, const struct channel *channe
                (struct outline_part){.kind = OUTLINE_TOOL,
                                      .id = LP(call, "test.%s", notification_way_name(way)),
                                      .icon = way == MESSAGING_CALL ? "phone" : "send",
-                                     .label = LT(call, labels[way]),
+                                     .label = say(call, labels[way]),
                                      .deed = ledger_deed(call, OP_CHANNEL_TEST, body, NULL, NULL,
-                                                         LT(call, MSG_CHANNEL_TEST_QUEUED))});
+                                                         say(call, MSG_CHANNEL_TEST_QUEUED))});
 }
 
 static void add_tools(struct ledger_call *call, const struct channel *channel)
@@ -165,7 +166,7 @@ static void add_tests(struct ledger_call *call, const struct channel *channel)
     while (shown < n && shown < TESTS_SHOWN &&
            tests[n - 1 - shown].created_at >= channel->added_at) {
         if (shown == 0) {
-            ledger_heading(call, LT(call, MSG_CHANNEL_TESTS));
+            ledger_heading(call, say(call, MSG_CHANNEL_TESTS));
         }
         message_pages_add_entry(call, &tests[n - 1 - shown++]);
     }
@@ -211,9 +212,9 @@ static void add_templates(struct ledger_call *call, const struct channel *channe
             call, (struct outline_part){
                       .kind = OUTLINE_ROW,
                       .id = LP(call, "template.%s", template->name),
-                      .label = is_older ? LF(call, MSG_CHANNEL_OLDER_WORDING, label) : label,
+                      .label = is_older ? say(call, MSG_CHANNEL_OLDER_WORDING, label) : label,
                       .line = id != NULL ? LP(call, "%s · %s", template->name, id) : template->name,
-                      .tag = LT(call, id != NULL ? MSG_MESSAGES_IS_SET : MSG_MESSAGES_NOT_SET),
+                      .tag = say(call, id != NULL ? MSG_MESSAGES_IS_SET : MSG_MESSAGES_NOT_SET),
                       .tone = id != NULL ? OUTLINE_GOOD : OUTLINE_INFO,
                       .go = may_change ? go : NULL});
     }
@@ -221,18 +222,18 @@ static void add_templates(struct ledger_call *call, const struct channel *channe
 
 static void add_settings(struct ledger_call *call, const struct channel *channel, bool may_change)
 {
-    ledger_heading(call, LT(call, MSG_CHANNEL_TEMPLATES));
+    ledger_heading(call, say(call, MSG_CHANNEL_TEMPLATES));
     add_templates(call, channel, GROUP_STAFF);
     limit_pages_add_rows(call, channel, may_change);
-    ledger_heading(call, LT(call, MSG_CHANNEL_COST));
+    ledger_heading(call, say(call, MSG_CHANNEL_COST));
     ledger_add(call,
                (struct outline_part){.kind = OUTLINE_ROW,
                                      .id = "channel.cap",
-                                     .label = LT(call, MSG_CHANNEL_CAP),
-                                     .line = LT(call, MSG_CHANNEL_CAP_LINE),
+                                     .label = say(call, MSG_CHANNEL_CAP),
+                                     .line = say(call, MSG_CHANNEL_CAP_LINE),
                                      .tag = LN(call, channel->daily_cap),
                                      .go = may_change ? path_of(call, channel, "/cap") : NULL});
-    ledger_heading(call, LT(call, MSG_CHANNEL_RESIDENT_TEMPLATES));
+    ledger_heading(call, say(call, MSG_CHANNEL_RESIDENT_TEMPLATES));
     add_templates(call, channel, GROUP_RESIDENT_TEXTS);
     ledger_tool(call, "channel.calls", "phone", MSG_CHANNEL_CALL_TEMPLATES,
                 path_of(call, channel, "/calls"));
@@ -240,8 +241,8 @@ static void add_settings(struct ledger_call *call, const struct channel *channel
 
 static void show_call_templates(struct ledger_call *call, const struct channel *channel)
 {
-    ledger_title(call, LT(call, MSG_CHANNEL_CALL_TEMPLATES),
-                 LT(call, MSG_CHANNEL_CALL_TEMPLATES_LINE));
+    ledger_title(call, say(call, MSG_CHANNEL_CALL_TEMPLATES),
+                 say(call, MSG_CHANNEL_CALL_TEMPLATES_LINE));
     add_templates(call, channel, GROUP_RESIDENT_CALLS);
 }
 
@@ -258,7 +259,7 @@ static void add_problem(struct ledger_call *call, const struct channel_health *h
         struct advice advice = advice_for(call->lang, health->last_failure.code);
         const char *problem = LP(call, "%s (%s)", advice.problem, health->last_failure.code);
         ledger_note(call, OUTLINE_WRONG,
-                    way != NULL ? LF(call, MSG_CHANNEL_WAY_PROBLEM, way, problem) : problem,
+                    way != NULL ? say(call, MSG_CHANNEL_WAY_PROBLEM, way, problem) : problem,
                     advice.remedy);
     }
 }
@@ -266,23 +267,23 @@ static void add_problem(struct ledger_call *call, const struct channel_health *h
 static const char *say_health(struct ledger_call *call, const struct channel_health *health)
 {
     if (health->failing_since != 0) {
-        return LF(call, MSG_CHANNEL_WAY_FAILING, say_moment(call, health->failing_since));
+        return say(call, MSG_CHANNEL_WAY_FAILING, say_moment(call, health->failing_since));
     }
     if (health->sent_at != 0) {
-        return LF(call, MSG_CHANNEL_WAY_SENT, say_moment(call, health->sent_at));
+        return say(call, MSG_CHANNEL_WAY_SENT, say_moment(call, health->sent_at));
     }
-    return LT(call, MSG_CHANNEL_WAY_UNTRIED);
+    return say(call, MSG_CHANNEL_WAY_UNTRIED);
 }
 
 static void add_way(struct ledger_call *call, enum msg label, const struct channel_health *health)
 {
-    ledger_fact(call, LT(call, label), say_health(call, health));
+    ledger_fact(call, say(call, label), say_health(call, health));
 }
 
 static void add_provider_health(struct ledger_call *call, const struct channel *channel)
 {
-    add_problem(call, &channel->calls, LT(call, MSG_CHANNEL_CALLS_FAILING));
-    add_problem(call, &channel->texts, LT(call, MSG_CHANNEL_TEXTS_FAILING));
+    add_problem(call, &channel->calls, say(call, MSG_CHANNEL_CALLS_FAILING));
+    add_problem(call, &channel->texts, say(call, MSG_CHANNEL_TEXTS_FAILING));
     for (enum messaging_way way = MESSAGING_TEXT; way <= MESSAGING_CALL; way++) {
         if (channel_health_of(channel, way)->cannot_ask) {
             struct advice advice = advice_for_queries(call->lang, channel->kind, way, call->arena);
@@ -291,7 +292,7 @@ static void add_provider_health(struct ledger_call *call, const struct channel *
     }
     if (trial_template(call->store, channel->id, MESSAGING_TEXT) == NULL &&
         trial_template(call->store, channel->id, MESSAGING_CALL) == NULL) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CHANNEL_NO_TEMPLATES), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CHANNEL_NO_TEMPLATES), NULL);
     }
     add_way(call, MSG_CHANNEL_CALLS, &channel->calls);
     add_way(call, MSG_CHANNEL_TEXTS, &channel->texts);
@@ -301,12 +302,12 @@ static void add_post_health(struct ledger_call *call, const struct channel *chan
 {
     add_problem(call, &channel->texts, NULL);
     if (channel->failing_since != 0) {
-        ledger_fact(call, LT(call, MSG_CHANNEL_FAILING_SINCE),
+        ledger_fact(call, say(call, MSG_CHANNEL_FAILING_SINCE),
                     say_moment(call, channel->failing_since));
     }
-    ledger_fact(call, LT(call, MSG_CHANNEL_LAST_SENT),
+    ledger_fact(call, say(call, MSG_CHANNEL_LAST_SENT),
                 channel->sent_at != 0 ? say_moment(call, channel->sent_at)
-                                      : LT(call, MSG_CHANNEL_UNTRIED));
+                                      : say(call, MSG_CHANNEL_UNTRIED));
 }
 
 static void add_undelivered(struct ledger_call *call, const struct channel *channel)
@@ -316,8 +317,8 @@ static void add_undelivered(struct ledger_call *call, const struct channel *chan
     if (count == 0) {
         return;
     }
-    ledger_note(call, OUTLINE_CAUTION, LF(call, MSG_WEBHOOK_UNDELIVERED, LN(call, count)),
-                is_gone ? LT(call, MSG_WEBHOOK_TEST_FIRST) : NULL);
+    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_WEBHOOK_UNDELIVERED, count),
+                is_gone ? say(call, MSG_WEBHOOK_TEST_FIRST) : NULL);
     if (!is_gone && channel_may_manage(call->member, call->station)) {
         json_t *body =
             json_pack("{ss ss si}", "channel", channel->id, "station", call->station, "resend", 1);
@@ -325,9 +326,9 @@ static void add_undelivered(struct ledger_call *call, const struct channel *chan
             call, (struct outline_part){.kind = OUTLINE_TOOL,
                                         .id = "channel.resend",
                                         .icon = "redo",
-                                        .label = LT(call, MSG_WEBHOOK_RESEND),
+                                        .label = say(call, MSG_WEBHOOK_RESEND),
                                         .deed = ledger_deed(call, OP_CHANNEL_TEST, body, NULL, NULL,
-                                                            LT(call, MSG_WEBHOOK_RESEND_QUEUED))});
+                                                            say(call, MSG_WEBHOOK_RESEND_QUEUED))});
     }
 }
 
@@ -341,10 +342,10 @@ static void show_one(struct ledger_call *call, const struct channel *channel)
     } else {
         add_post_health(call, channel);
     }
-    ledger_fact(call, LT(call, MSG_CHANNEL_ADDED),
+    ledger_fact(call, say(call, MSG_CHANNEL_ADDED),
                 LP(call, "%s · %s", text_date_year(call->arena, call->lang, channel->added_at),
                    channel->added_by[0] != '\0' ? ledger_member_name(call, channel->added_by)
-                                                : LT(call, MSG_CHANNEL_OPERATOR)));
+                                                : say(call, MSG_CHANNEL_OPERATOR)));
     if (channel->kind == MESSAGING_WEBHOOK) {
         add_undelivered(call, channel);
     }
@@ -365,18 +366,18 @@ static void add_main(struct ledger_call *call, const char *icon, enum msg label,
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                            .id = "channel.confirm",
                                            .icon = icon,
-                                           .label = LT(call, label),
+                                           .label = say(call, label),
                                            .deed = deed});
 }
 
 static void ask_to_remove(struct ledger_call *call, const struct channel *channel)
 {
-    ledger_title(call, LF(call, MSG_CHANNEL_REMOVE_ASK, message_pages_kind(call, channel->kind)),
+    ledger_title(call, say(call, MSG_CHANNEL_REMOVE_ASK, message_pages_kind(call, channel->kind)),
                  describe_scope(call, channel));
-    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CHANNEL_REMOVE_EFFECT), NULL);
+    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CHANNEL_REMOVE_EFFECT), NULL);
     add_main(call, "trash", MSG_CHANNEL_REMOVE,
              ledger_deed(call, OP_CHANNEL_REMOVE, json_pack("{ss}", "channel", channel->id), NULL,
-                         MESSAGES_CHANNELS, LT(call, MSG_CHANNEL_REMOVED)));
+                         MESSAGES_CHANNELS, say(call, MSG_CHANNEL_REMOVED)));
 }
 
 /* Asks for a template's id, or for the daily cap if `template` is NULL. */
@@ -385,7 +386,7 @@ static void show_setting(struct ledger_call *call, const struct channel *channel
 {
     const char *name = call->args[2], *path = path_of(call, channel, LP(call, "/%s", name));
     const char *title =
-        template != NULL ? message_pages_template(call, name) : LT(call, MSG_CHANNEL_CAP);
+        template != NULL ? message_pages_template(call, name) : say(call, MSG_CHANNEL_CAP);
     bool is_call = template != NULL && group_of(template) == GROUP_RESIDENT_CALLS;
     const char *list = path_of(call, channel, is_call ? "/calls" : "");
     ledger_form(call, MSG_MESSAGES_CHANNELS, LP(call, "channel/%s/%s", channel->id, name));
@@ -393,18 +394,18 @@ static void show_setting(struct ledger_call *call, const struct channel *channel
     int64_t cap = 0;
     bool is_valid = template != NULL ? channel_template_id_is_valid(typed)
                                      : str_to_int(typed, 1, CHANNEL_CAP_MAX, &cap);
-    ledger_title(call, title, LT(call, template ? MSG_CHANNEL_TEMPLATE_ASK : MSG_CHANNEL_CAP_LINE));
+    ledger_title(call, title,
+                 say(call, template ? MSG_CHANNEL_TEMPLATE_ASK : MSG_CHANNEL_CAP_LINE));
     if (call->args[3][0] == '\0' || !is_valid) {
         call->page.up = list;
         if (template != NULL) {
-            ledger_note(call, OUTLINE_INFO, LT(call, MSG_CHANNEL_WORDING),
+            ledger_note(call, OUTLINE_INFO, say(call, MSG_CHANNEL_WORDING),
                         template_wording(template, channel->kind, call->arena));
         }
         if (call->args[3][0] != '\0') {
             ledger_note(call, OUTLINE_WRONG,
-                        template != NULL
-                            ? LT(call, MSG_CHANNEL_TEMPLATE_WRONG)
-                            : LF(call, MSG_CHANNEL_CAP_WRONG, LN(call, CHANNEL_CAP_MAX)),
+                        template != NULL ? say(call, MSG_CHANNEL_TEMPLATE_WRONG)
+                                         : say(call, MSG_CHANNEL_CAP_WRONG, CHANNEL_CAP_MAX),
                         NULL);
         }
         ledger_ask(call,
@@ -424,11 +425,11 @@ static void show_setting(struct ledger_call *call, const struct channel *channel
                        ? json_pack("{ss s{ss}}", "channel", channel->id,
                                    notification_way_name(template_way(template)), name, typed)
                        : json_pack("{ss sI}", "channel", channel->id, "cap", (json_int_t)cap);
-    ledger_title(call, LT(call, MSG_CHANNEL_CHECK), NULL);
-    ledger_fact(call, title, typed[0] != '\0' ? typed : LT(call, MSG_MESSAGES_NOT_SET));
+    ledger_title(call, say(call, MSG_CHANNEL_CHECK), NULL);
+    ledger_fact(call, title, typed[0] != '\0' ? typed : say(call, MSG_MESSAGES_NOT_SET));
     add_main(
         call, "check", MSG_MESSAGES_SAVE,
-        ledger_deed(call, OP_CHANNEL_TEMPLATES, body, NULL, list, LT(call, MSG_MESSAGES_SAVED)));
+        ledger_deed(call, OP_CHANNEL_TEMPLATES, body, NULL, list, say(call, MSG_MESSAGES_SAVED)));
 }
 
 bool channel_pages_show(struct ledger_call *call)

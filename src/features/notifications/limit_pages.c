@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/messages.h"
 #include "core/i18n/msg/phone.h"
+#include "core/i18n/say.h"
 #include "features/notifications/pages.h"
 
 enum { LIMIT_DIGITS = 4 };
@@ -15,7 +16,7 @@ static const char *label_of(const struct ledger_call *call, enum phone_limit lim
 
 static const char *say_most(struct ledger_call *call, int64_t most)
 {
-    return most > 0 ? LN(call, most) : LT(call, MSG_PHONE_LIMITS_NONE);
+    return most > 0 ? LN(call, most) : say(call, MSG_PHONE_LIMITS_NONE);
 }
 
 static const char *path_of(struct ledger_call *call, const struct channel *channel,
@@ -30,14 +31,14 @@ static const char *say_reserve(struct ledger_call *call, int kept, int most)
         return NULL;
     }
     if (kept == most) {
-        return LT(call, MSG_PHONE_LIMITS_ALL_KEPT);
+        return say(call, MSG_PHONE_LIMITS_ALL_KEPT);
     }
-    return LF(call, MSG_PHONE_LIMITS_KEPT, LN(call, kept));
+    return say(call, MSG_PHONE_LIMITS_KEPT, kept);
 }
 
 void limit_pages_add_rows(struct ledger_call *call, const struct channel *channel, bool may_change)
 {
-    ledger_heading(call, LT(call, MSG_PHONE_LIMITS_TITLE));
+    ledger_heading(call, say(call, MSG_PHONE_LIMITS_TITLE));
     for (enum phone_limit limit = 0; limit < PHONE_LIMIT_COUNT; limit++) {
         int most = channel->limits.most[limit], kept = phone_limit_reserve(&channel->limits, limit);
         ledger_add(call,
@@ -52,14 +53,14 @@ void limit_pages_add_rows(struct ledger_call *call, const struct channel *channe
 
 static void ask(struct ledger_call *call, const struct channel *channel, enum phone_limit limit)
 {
-    ledger_title(call, label_of(call, limit), LT(call, MSG_PHONE_LIMITS_LINE));
+    ledger_title(call, label_of(call, limit), say(call, MSG_PHONE_LIMITS_LINE));
     ledger_note(call, OUTLINE_INFO,
-                LF(call, MSG_PHONE_LIMITS_ASK,
-                   say_most(call, phone_limits_usual(channel->kind).most[limit])),
+                say(call, MSG_PHONE_LIMITS_ASK,
+                    say_most(call, phone_limits_usual(channel->kind).most[limit])),
                 NULL);
     if (call->args[3][0] != '\0') {
         ledger_note(call, OUTLINE_WRONG,
-                    LF(call, MSG_PHONE_LIMITS_WRONG, LP(call, "%d", PHONE_LIMIT_MAX)), NULL);
+                    say(call, MSG_PHONE_LIMITS_WRONG, LP(call, "%d", PHONE_LIMIT_MAX)), NULL);
     }
     ledger_ask(call,
                (struct ledger_input){.kind = LEDGER_NUMBER,
@@ -89,14 +90,14 @@ bool limit_pages_show(struct ledger_call *call, const struct channel *channel)
     }
     json_t *body =
         json_pack("{ss ss}", "channel", channel->id, "limits", LP(call, "%s=%d", name, (int)most));
-    ledger_title(call, LT(call, MSG_CHANNEL_CHECK), NULL);
+    ledger_title(call, say(call, MSG_CHANNEL_CHECK), NULL);
     ledger_fact(call, label_of(call, limit), say_most(call, most));
     ledger_add(call,
                (struct outline_part){.kind = OUTLINE_MAIN,
                                      .id = "channel.confirm",
                                      .icon = "check",
-                                     .label = LT(call, MSG_MESSAGES_SAVE),
+                                     .label = say(call, MSG_MESSAGES_SAVE),
                                      .deed = ledger_deed(call, OP_CHANNEL_TEMPLATES, body, NULL,
-                                                         back, LT(call, MSG_MESSAGES_SAVED))});
+                                                         back, say(call, MSG_MESSAGES_SAVED))});
     return true;
 }

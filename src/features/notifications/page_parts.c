@@ -5,6 +5,7 @@
 #include "core/domain/number.h"
 #include "core/i18n/msg/messages.h"
 #include "core/i18n/msg/staff.h"
+#include "core/i18n/say.h"
 #include "features/booking/slip_dates.h"
 #include "features/matching/content.h"
 #include "features/notifications/advice.h"
@@ -19,12 +20,12 @@ void message_pages_begin(struct ledger_call *call, const char *path)
                 {"tab.channels", MESSAGES_CHANNELS, MSG_MESSAGES_CHANNELS},
                 {"tab.phones", MESSAGES_PHONES, MSG_MESSAGES_PHONES}};
     call->page.up = "";
-    ledger_title(call, LT(call, MSG_MESSAGES_TITLE), NULL);
+    ledger_title(call, say(call, MSG_MESSAGES_TITLE), NULL);
     for (size_t i = 0; i < sizeof tabs / sizeof tabs[0]; i++) {
         ledger_add(call,
                    (struct outline_part){.kind = OUTLINE_TAB,
                                          .id = tabs[i].id,
-                                         .label = LT(call, tabs[i].label),
+                                         .label = say(call, tabs[i].label),
                                          .state = str_equal(path, tabs[i].path) ? OUTLINE_CHOSEN
                                                                                 : OUTLINE_PLAIN,
                                          .go = tabs[i].path});
@@ -67,12 +68,12 @@ static const char *name_phoned_person(struct ledger_call *call,
                                       const struct notification_entry *entry)
 {
     if (entry->priority == NOTIFICATION_RESIDENT || entry->envelope_op != 0) {
-        return LT(call, MSG_MESSAGES_RESIDENT);
+        return say(call, MSG_MESSAGES_RESIDENT);
     }
     if (entry->member[0] != '\0') {
         return ledger_member_name(call, entry->member);
     }
-    return LT(call, MSG_MESSAGES_DUTY_PHONE);
+    return say(call, MSG_MESSAGES_DUTY_PHONE);
 }
 
 static const char *describe_recipient(struct ledger_call *call,
@@ -82,14 +83,14 @@ static const char *describe_recipient(struct ledger_call *call,
     enum msg sent_to = entry->way == MESSAGING_CALL ? MSG_MESSAGES_CALL_TO : MSG_MESSAGES_TEXT_TO;
     if (str_equal(entry->topic, NOTIFICATION_TOPIC_JOB)) {
         const char *party = message_pages_party(call, entry->recipient);
-        return entry->way == MESSAGING_POST ? party : LF(call, sent_to, party);
+        return entry->way == MESSAGING_POST ? party : say(call, sent_to, party);
     }
     if (entry->way == MESSAGING_POST) {
         return channel_find(call->store, entry->channel, &channel)
                    ? LP(call, "%s %s", message_pages_kind(call, channel.kind), entry->channel)
                    : entry->channel;
     }
-    return LF(call, sent_to, name_phoned_person(call, entry));
+    return say(call, sent_to, name_phoned_person(call, entry));
 }
 
 /* An event that goes only to webhooks has a type, such as request.due_soon, and no text. */
@@ -102,7 +103,7 @@ static const char *describe_event(struct ledger_call *call, const char *type)
         label = str_starts(type, "request.") ? text_word(call->lang, "staff_news", dot + 1) : NULL;
     }
     label = label != NULL ? label : text_word(call->lang, "message_event", word);
-    return label != NULL ? label : LT(call, MSG_MESSAGE_EVENT_OTHER);
+    return label != NULL ? label : say(call, MSG_MESSAGE_EVENT_OTHER);
 }
 
 static const char *describe_subject(struct ledger_call *call,
@@ -110,7 +111,7 @@ static const char *describe_subject(struct ledger_call *call,
 {
     char ticket[TICKET_SIZE], number[NUMBER_SHOWN_SIZE];
     if (str_equal(entry->topic, CHANNEL_TEST_TOPIC)) {
-        return LT(call, MSG_MESSAGES_TEST);
+        return say(call, MSG_MESSAGES_TEST);
     }
     bool is_post = entry->way == MESSAGING_POST;
     size_t len = is_post ? strcspn(entry->text, "\n") : 0;
@@ -125,7 +126,7 @@ static const char *describe_subject(struct ledger_call *call,
         return what;
     }
     number_show(slip_dates_find_number(call->store, ticket, call->arena), number);
-    return LP(call, "%s · %s", what, LF(call, MSG_STAFF_SLIP_NUMBER, number));
+    return LP(call, "%s · %s", what, say(call, MSG_STAFF_SLIP_NUMBER, number));
 }
 
 static enum outline_tone choose_tone(const struct notification_entry *entry)

@@ -6,6 +6,7 @@
 #include "core/domain/request_sql.h"
 #include "core/i18n/msg/messages.h"
 #include "core/i18n/msg/staff.h"
+#include "core/i18n/say.h"
 #include "core/store/internal.h"
 #include "features/notifications/advice.h"
 
@@ -21,8 +22,8 @@ static bool show_log(struct ledger_call *call)
     size_t n = notification_list_station(call->store, call->station, before, LOG_ROWS + 1,
                                          call->arena, &entries);
     message_pages_begin(call, "messages");
-    ledger_note(call, OUTLINE_INFO, LT(call, n > 0 ? MSG_MESSAGES_SENT_MEANS : MSG_MESSAGES_NONE),
-                LF(call, MSG_MESSAGES_KEPT, LN(call, NOTIFICATION_KEPT_DAYS)));
+    ledger_note(call, OUTLINE_INFO, say(call, n > 0 ? MSG_MESSAGES_SENT_MEANS : MSG_MESSAGES_NONE),
+                say(call, MSG_MESSAGES_KEPT, NOTIFICATION_KEPT_DAYS));
     for (size_t i = 0; i < n && i < LOG_ROWS; i++) {
         message_pages_add_entry(call, &entries[i]);
     }
@@ -30,7 +31,7 @@ static bool show_log(struct ledger_call *call)
         ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
                                                .id = "messages.earlier",
                                                .icon = "down",
-                                               .label = LT(call, MSG_MESSAGES_EARLIER),
+                                               .label = say(call, MSG_MESSAGES_EARLIER),
                                                .go = LP(call, "messages/before/%lld",
                                                         (long long)entries[LOG_ROWS - 1].row)});
     }
@@ -43,7 +44,7 @@ static bool show_record(struct ledger_call *call)
     size_t n = notification_list(call->store, call->args[1], call->args[2], call->arena, &entries);
     size_t shown = 0;
     call->page.up = "messages";
-    ledger_title(call, LT(call, MSG_MESSAGES_LOG), NULL);
+    ledger_title(call, say(call, MSG_MESSAGES_LOG), NULL);
     for (size_t i = 0; i < n; i++) {
         if (str_equal(entries[i].station, call->station)) {
             message_pages_add_entry(call, &entries[i]);
@@ -51,7 +52,7 @@ static bool show_record(struct ledger_call *call)
         }
     }
     if (shown == 0) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_MESSAGES_NONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_MESSAGES_NONE), NULL);
     }
     return call->args[2][0] != '\0';
 }
@@ -61,8 +62,8 @@ static bool show(struct ledger_call *call)
     const char *page = call->args[0];
     if (call->keys == NULL) {
         call->page.up = "";
-        ledger_title(call, LT(call, MSG_MESSAGES_TITLE), NULL);
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_MESSAGES_OFFLINE), NULL);
+        ledger_title(call, say(call, MSG_MESSAGES_TITLE), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_MESSAGES_OFFLINE), NULL);
         return true;
     }
     if (page[0] == '\0' || str_equal(page, "before")) {
@@ -92,8 +93,8 @@ static void offer(struct ledger_call *call)
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "ledger.messages",
                                                .icon = "send",
-                                               .label = LT(call, MSG_MESSAGES_TITLE),
-                                               .line = LT(call, MSG_MESSAGES_LINE),
+                                               .label = say(call, MSG_MESSAGES_TITLE),
+                                               .line = say(call, MSG_MESSAGES_LINE),
                                                .go = "messages"});
     }
 }
@@ -122,7 +123,7 @@ static void remind_of_visits(struct ledger_call *call)
                              .icon = "sms",
                              .tone = OUTLINE_CAUTION,
                              .label = LP(call, "%s · %s", advice.problem,
-                                         LF(call, MSG_STAFF_SLIP_NUMBER, number)),
+                                         say(call, MSG_STAFF_SLIP_NUMBER, number)),
                              .line = advice.remedy,
                              .go = LP(call, "messages/about/%s/%s", query_text(query, 0), ticket)});
     }
@@ -154,8 +155,8 @@ static void remind(struct ledger_call *call)
     enum msg state = message_pages_failing(first);
     const char *label =
         state == MSG_CHANNEL_FAILING
-            ? LF(call, MSG_CHANNEL_FAILING_ONE, kind, advice.problem)
-            : LF(call, MSG_CHANNEL_FAILING_WAY, LT(call, state), kind, advice.problem);
+            ? say(call, MSG_CHANNEL_FAILING_ONE, kind, advice.problem)
+            : say(call, MSG_CHANNEL_FAILING_WAY, say(call, state), kind, advice.problem);
     ledger_add(
         call,
         (struct outline_part){
@@ -163,7 +164,7 @@ static void remind(struct ledger_call *call)
             .id = "channel.failing",
             .icon = "alert",
             .tone = OUTLINE_WRONG,
-            .label = failing > 1 ? LF(call, MSG_CHANNEL_FAILING_MANY, LN(call, failing)) : label,
+            .label = failing > 1 ? say(call, MSG_CHANNEL_FAILING_MANY, failing) : label,
             .line = advice.remedy,
             .go = failing > 1 ? MESSAGES_CHANNELS : LP(call, MESSAGES_CHANNELS "/%s", first->id)});
 }

@@ -3,6 +3,7 @@
 #include "core/domain/phone.h"
 #include "core/i18n/msg/jobs.h"
 #include "core/i18n/msg/messages.h"
+#include "core/i18n/say.h"
 #include "features/matching/content.h"
 #include "features/notifications/pages.h"
 
@@ -57,7 +58,7 @@ static void add_partner(struct ledger_call *call, struct robots robots,
                                            .icon = partner->icon,
                                            .label = text_in(partner->name, call->lang),
                                            .line = text_phone_written(call->arena, partner->phone),
-                                           .tag = LT(call, way),
+                                           .tag = say(call, way),
                                            .tone = choose_tone(way),
                                            .go = LP(call, MESSAGES_PARTIES "/%s", partner->id)});
 }
@@ -68,7 +69,7 @@ static void show_all(struct ledger_call *call, struct robots robots)
 {
     size_t len = catalogue_len(call->catalogue, CONTENT_PARTNER);
     call->page.up = MESSAGES_CHANNELS;
-    ledger_title(call, LT(call, MSG_PARTY_ROBOTS), LT(call, MSG_PARTY_ROBOTS_LINE));
+    ledger_title(call, say(call, MSG_PARTY_ROBOTS), say(call, MSG_PARTY_ROBOTS_LINE));
     for (size_t i = 0; i < 2 * len; i++) {
         const struct partner *partner = &catalogue_partners(call->catalogue)[i < len ? i : i - len];
         if (str_equal(partner->station, call->station) && (partner->routes_len > 0) == (i < len)) {
@@ -86,17 +87,17 @@ static void show_one(struct ledger_call *call, struct robots robots, const struc
 {
     call->page.up = MESSAGES_PARTIES;
     ledger_title(call, text_in(partner->name, call->lang),
-                 LT(call, find_way(call, robots, partner)));
+                 say(call, find_way(call, robots, partner)));
     for (size_t i = 0; i < robots.n; i++) {
         if (str_equal(robots.all[i].party, partner->id)) {
             channel_pages_add_row(call, &robots.all[i]);
         }
     }
     if (!channel_may_manage(call->member, call->station) || call->memory == NULL) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_CHANNEL_AT_PC), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_CHANNEL_AT_PC), NULL);
         return;
     }
-    ledger_heading(call, LT(call, MSG_CHANNEL_ADD));
+    ledger_heading(call, say(call, MSG_CHANNEL_ADD));
     for (enum messaging_kind kind = 0; kind < MESSAGING_KIND_COUNT; kind++) {
         const char *name = messaging_kind_name(kind);
         if (messaging_kind_is_robot(kind)) {

@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/domain/phone.h"
 #include "core/i18n/msg/messages.h"
+#include "core/i18n/say.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
 #include "features/notifications/pages.h"
@@ -17,7 +18,7 @@ static void add_member(struct ledger_call *call, const struct member *member)
                          .id = LP(call, "phone.%.56s", member->id),
                          .icon = "user",
                          .label = LP(call, "%s", member->name),
-                         .tag = LT(call, is_known ? MSG_MESSAGES_IS_SET : MSG_MESSAGES_NOT_SET),
+                         .tag = say(call, is_known ? MSG_MESSAGES_IS_SET : MSG_MESSAGES_NOT_SET),
                          .tone = is_known ? OUTLINE_GOOD : OUTLINE_CAUTION,
                          .go = may_change ? LP(call, MESSAGES_PHONES "/%s", member->id) : NULL});
 }
@@ -33,15 +34,15 @@ void phone_pages_add_unknown_duties(struct ledger_call *call, const char *go)
             (member_find(call->store, duty->member, &member) && !duty->is_vacant)) {
             continue;
         }
-        ledger_add(call,
-                   (struct outline_part){.kind = OUTLINE_ROW,
-                                         .id = LP(call, "duty.unknown.%.48s", duty->id),
-                                         .icon = "alert",
-                                         .tone = OUTLINE_CAUTION,
-                                         .label = LF(call, MSG_STAFF_PHONE_DUTY_UNKNOWN,
+        ledger_add(
+            call, (struct outline_part){.kind = OUTLINE_ROW,
+                                        .id = LP(call, "duty.unknown.%.48s", duty->id),
+                                        .icon = "alert",
+                                        .tone = OUTLINE_CAUTION,
+                                        .label = say(call, MSG_STAFF_PHONE_DUTY_UNKNOWN,
                                                      text_in(duty->name, call->lang), duty->member),
-                                         .line = LT(call, MSG_STAFF_PHONE_DUTY_UNKNOWN_REMEDY),
-                                         .go = go});
+                                        .line = say(call, MSG_STAFF_PHONE_DUTY_UNKNOWN_REMEDY),
+                                        .go = go});
         if (go != NULL) {
             return;
         }
@@ -54,7 +55,8 @@ static void show_list(struct ledger_call *call)
     struct member *members = arena_array(call->arena, room, sizeof *members);
     size_t n = member_list(call->store, call->station, members, room);
     message_pages_begin(call, MESSAGES_PHONES);
-    ledger_note(call, OUTLINE_INFO, LT(call, MSG_STAFF_PHONE_WHY), LT(call, MSG_STAFF_PHONE_KEPT));
+    ledger_note(call, OUTLINE_INFO, say(call, MSG_STAFF_PHONE_WHY),
+                say(call, MSG_STAFF_PHONE_KEPT));
     phone_pages_add_unknown_duties(call, NULL);
     add_member(call, call->member);
     for (size_t i = 0; i < n && i < room; i++) {
@@ -67,17 +69,17 @@ static void show_list(struct ledger_call *call)
 static void show_number(struct ledger_call *call, const struct member *member, const char *path)
 {
     json_auto_t *opened = ledger_open(call, staff_phone_op(call->store, member->id));
-    ledger_fact(call, LT(call, MSG_STAFF_PHONE_NUMBER),
+    ledger_fact(call, say(call, MSG_STAFF_PHONE_NUMBER),
                 text_phone(call->arena, row_text(opened, "phone")));
     ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
                                            .id = "phone.change",
                                            .icon = "pen",
-                                           .label = LT(call, MSG_STAFF_PHONE_CHANGE),
+                                           .label = say(call, MSG_STAFF_PHONE_CHANGE),
                                            .go = LP(call, "%s/enter", path)});
     ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
                                            .id = "phone.remove",
                                            .icon = "trash",
-                                           .label = LT(call, MSG_STAFF_PHONE_REMOVE),
+                                           .label = say(call, MSG_STAFF_PHONE_REMOVE),
                                            .go = LP(call, "%s/remove", path)});
 }
 
@@ -86,22 +88,22 @@ static void confirm(struct ledger_call *call, const struct member *member, const
 {
     bool removes = phone[0] == '\0';
     if (removes) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_STAFF_PHONE_REMOVE_EFFECT), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_STAFF_PHONE_REMOVE_EFFECT), NULL);
     } else {
-        ledger_fact(call, LT(call, MSG_STAFF_PHONE_NUMBER), text_phone(call->arena, phone));
+        ledger_fact(call, say(call, MSG_STAFF_PHONE_NUMBER), text_phone(call->arena, phone));
     }
     if (!removes && !phone_is_mobile(phone)) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_STAFF_PHONE_NO_TEXTS), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_STAFF_PHONE_NO_TEXTS), NULL);
     }
     ledger_add(
         call, (struct outline_part){
                   .kind = OUTLINE_MAIN,
                   .id = "phone.confirm",
                   .icon = removes ? "trash" : "check",
-                  .label = LT(call, removes ? MSG_STAFF_PHONE_REMOVE : MSG_MESSAGES_SAVE),
+                  .label = say(call, removes ? MSG_STAFF_PHONE_REMOVE : MSG_MESSAGES_SAVE),
                   .deed = ledger_deed(call, OP_STAFF_PHONE, json_pack("{ss}", "member", member->id),
                                       removes ? NULL : json_pack("{ss}", "phone", phone),
-                                      MESSAGES_PHONES, LT(call, MSG_MESSAGES_SAVED))});
+                                      MESSAGES_PHONES, say(call, MSG_MESSAGES_SAVED))});
 }
 
 static void show_form(struct ledger_call *call, const struct member *member, const char *path)
@@ -117,7 +119,7 @@ static void show_form(struct ledger_call *call, const struct member *member, con
     }
     call->page.up = MESSAGES_PHONES;
     if (is_entered) {
-        ledger_note(call, OUTLINE_WRONG, LT(call, MSG_STAFF_PHONE_WRONG), NULL);
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_STAFF_PHONE_WRONG), NULL);
     }
     ledger_ask(call, (struct ledger_input){.kind = LEDGER_PHONE,
                                            .name = "phone",
@@ -138,7 +140,7 @@ bool phone_pages_show(struct ledger_call *call)
     }
     const char *path = LP(call, MESSAGES_PHONES "/%s", member.id);
     bool is_known = staff_phone_is_known(call->store, member.id);
-    ledger_title(call, LF(call, MSG_STAFF_PHONE_OF, member.name), NULL);
+    ledger_title(call, say(call, MSG_STAFF_PHONE_OF, member.name), NULL);
     if (is_known && call->args[2][0] == '\0') {
         show_number(call, &member, path);
     } else if (is_known && str_equal(call->args[2], "remove")) {

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "core/i18n/msg/phone.h"
+#include "core/i18n/say.h"
 #include "features/posters/poster.h"
 #include "features/requests/jot.h"
 
@@ -12,7 +13,7 @@ static const char *name_place(struct ledger_call *call, const char *spot)
 {
     const char *name =
         poster_name_place(call->catalogue, call->station, spot, call->lang, call->arena);
-    return name != NULL ? name : LF(call, MSG_POSTER_PLACE_GONE, spot);
+    return name != NULL ? name : say(call, MSG_POSTER_PLACE_GONE, spot);
 }
 
 static void add_link(struct ledger_call *call, const char *icon, const char *label,
@@ -28,23 +29,23 @@ static void add_link(struct ledger_call *call, const char *icon, const char *lab
 
 static const char *describe(struct ledger_call *call, const struct poster *poster)
 {
-    return LF(call, MSG_POSTER_MADE_ON, text_date(call->arena, call->lang, poster->made_at));
+    return say(call, MSG_POSTER_MADE_ON, text_date(call->arena, call->lang, poster->made_at));
 }
 
 static void show_list(struct ledger_call *call)
 {
     struct poster *all = NULL;
     size_t n = poster_list(call->store, call->station, call->arena, &all);
-    ledger_title(call, LT(call, MSG_POSTER_TITLE), LT(call, MSG_POSTER_LINE));
+    ledger_title(call, say(call, MSG_POSTER_TITLE), say(call, MSG_POSTER_LINE));
     char kiosk[KIOSK_ID_SIZE];
     if (!jot_find_kiosk(call->store, call->station, kiosk)) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_POSTER_NO_KIOSK), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTER_NO_KIOSK), NULL);
     }
     if (!poster_offers_any(call->catalogue, call->station)) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_POSTER_NO_KINDS), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTER_NO_KINDS), NULL);
     }
     if (n == 0) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_POSTER_NONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_POSTER_NONE), NULL);
     }
     for (size_t i = 0; i < n; i++) {
         add_link(call, "pin", name_place(call, all[i].spot), describe(call, &all[i]),
@@ -52,7 +53,7 @@ static void show_list(struct ledger_call *call)
     }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                            .id = "new",
-                                           .label = LT(call, MSG_POSTER_NEW),
+                                           .label = say(call, MSG_POSTER_NEW),
                                            .go = POSTERS_PATH "/new"});
 }
 
@@ -68,10 +69,10 @@ static void add_place(struct ledger_call *call, const char *id, const char *spot
         row.line = describe(call, &poster);
         row.go = LP(call, POSTERS_PATH "/one/%s", poster.id);
     } else {
-        row.line = spot[0] == '\0' ? LT(call, MSG_POSTER_WHOLE_STATION) : NULL;
+        row.line = spot[0] == '\0' ? say(call, MSG_POSTER_WHOLE_STATION) : NULL;
         row.deed = ledger_deed(call, OP_POSTER_ADD,
                                json_pack("{ss ss}", "station", call->station, "spot", spot), NULL,
-                               POSTERS_PATH "/one/" LEDGER_OP, LT(call, MSG_POSTER_MADE));
+                               POSTERS_PATH "/one/" LEDGER_OP, say(call, MSG_POSTER_MADE));
     }
     ledger_add(call, row);
 }
@@ -84,7 +85,7 @@ static void show_areas(struct ledger_call *call)
         const struct estate *estate = &catalogue->estates[i];
         if (catalogue_is_for(estate->station, call->station)) {
             add_link(call, "building", text_in(estate->name, call->lang),
-                     LT(call, MSG_POSTER_PICK_BUILDING),
+                     say(call, MSG_POSTER_PICK_BUILDING),
                      LP(call, POSTERS_PATH "/new/estate/%s", estate->id));
         }
     }
@@ -92,7 +93,7 @@ static void show_areas(struct ledger_call *call)
         const struct road *road = &catalogue->roads[i];
         if (catalogue_is_for(road->station, call->station)) {
             add_link(call, "cone", text_in(road->name, call->lang),
-                     LT(call, MSG_POSTER_PICK_CROSSING),
+                     say(call, MSG_POSTER_PICK_CROSSING),
                      LP(call, POSTERS_PATH "/new/road/%s", road->id));
         }
     }
@@ -102,7 +103,7 @@ static bool show_new(struct ledger_call *call)
 {
     const struct estate *estate = catalogue_find_estate(call->catalogue, call->args[2]);
     const struct road *road = catalogue_find_road(call->catalogue, call->args[2]);
-    ledger_title(call, LT(call, MSG_POSTER_WHERE), LT(call, MSG_POSTER_WHERE_LINE));
+    ledger_title(call, say(call, MSG_POSTER_WHERE), say(call, MSG_POSTER_WHERE_LINE));
     if (call->args[1][0] == '\0') {
         show_areas(call);
         return true;
@@ -132,14 +133,14 @@ static bool show_new(struct ledger_call *call)
 
 static void show_revoke(struct ledger_call *call, const struct poster *poster)
 {
-    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_POSTER_REVOKE_WARNING), NULL);
+    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTER_REVOKE_WARNING), NULL);
     ledger_add(call,
                (struct outline_part){
                    .kind = OUTLINE_MAIN,
                    .id = "revoke",
-                   .label = LT(call, MSG_POSTER_REVOKE),
+                   .label = say(call, MSG_POSTER_REVOKE),
                    .deed = ledger_deed(call, OP_POSTER_REVOKE, json_pack("{ss}", "op", poster->id),
-                                       NULL, POSTERS_PATH, LT(call, MSG_POSTER_REVOKED))});
+                                       NULL, POSTERS_PATH, say(call, MSG_POSTER_REVOKED))});
 }
 
 static bool show_one(struct ledger_call *call)
@@ -156,11 +157,11 @@ static bool show_one(struct ledger_call *call)
     }
     call->page.up = POSTERS_PATH;
     if (str_equal(call->args[0], "sheet")) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_POSTER_PRINT_ON_WEB), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_POSTER_PRINT_ON_WEB), NULL);
         return true;
     }
     ledger_note(call, OUTLINE_INFO,
-                LT(call, poster.spot[0] == '\0' ? MSG_POSTER_ADVICE_STATION : MSG_POSTER_ADVICE),
+                say(call, poster.spot[0] == '\0' ? MSG_POSTER_ADVICE_STATION : MSG_POSTER_ADVICE),
                 NULL);
     ledger_tool(call, "ask_revoke", "close", MSG_POSTER_REVOKE,
                 LP(call, POSTERS_PATH "/one/%s/revoke", poster.id));
@@ -170,7 +171,7 @@ static bool show_one(struct ledger_call *call)
     }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                            .id = "sheet",
-                                           .label = LT(call, MSG_POSTER_PRINT),
+                                           .label = say(call, MSG_POSTER_PRINT),
                                            .go = LP(call, POSTERS_PATH "/sheet/%s", poster.id)});
     return true;
 }
@@ -204,8 +205,8 @@ static void offer(struct ledger_call *call)
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = POSTERS_PATH,
                                                .icon = "camera",
-                                               .label = LT(call, MSG_POSTER_TITLE),
-                                               .line = LT(call, MSG_POSTER_LINE),
+                                               .label = say(call, MSG_POSTER_TITLE),
+                                               .line = say(call, MSG_POSTER_LINE),
                                                .go = POSTERS_PATH});
     }
 }

@@ -6,6 +6,7 @@
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/teams.h"
 #include "core/i18n/phrase.h"
+#include "core/i18n/say.h"
 #include "core/staff/member.h"
 #include "core/staff/right.h"
 #include "features/care/file.h"
@@ -95,7 +96,7 @@ static bool is_nobody(const struct member *to)
 
 static const char *name_receiver(const struct ledger_call *call, const struct member *to)
 {
-    return is_nobody(to) ? LT(call, MSG_POSTS_TAKE_BACK) : to->name;
+    return is_nobody(to) ? say(call, MSG_POSTS_TAKE_BACK) : to->name;
 }
 
 static const char *describe_receiver(struct ledger_call *call, const struct member *to)
@@ -106,7 +107,7 @@ static const char *describe_receiver(struct ledger_call *call, const struct memb
     if (to->role == MEMBER_WARDEN) {
         warden_find_charge(call->store, to, &charge);
         return charge.estate == NULL
-                   ? LT(call, MSG_WARDEN_ADMIN_NO_BUILDING)
+                   ? say(call, MSG_WARDEN_ADMIN_NO_BUILDING)
                    : people_building_words(call->catalogue, call->lang, charge.estate->id,
                                            charge.building, call->arena);
     }
@@ -136,15 +137,14 @@ const char *posts_find_obstacle(struct ledger_call *call, const struct member *t
         elders += work->kind == WORK_ELDER && warden_find_elder(&charge, work->id) == NULL;
         if (!may_have(call, to, work)) {
             work_open(call, work);
-            return LF(call, MSG_POSTS_CANNOT, to->name, work->label);
+            return say(call, MSG_POSTS_CANNOT, to->name, work->label);
         }
         if (work->kind == WORK_BUILDING && charge.estate != NULL &&
             (!str_equal(charge.estate->id, work->id) || charge.building != work->building)) {
-            return LF(call, MSG_POSTS_HAS_BUILDING, to->name);
+            return say(call, MSG_POSTS_HAS_BUILDING, to->name);
         }
     }
-    return elders > WARDEN_ELDERS_MAX ? LF(call, MSG_POSTS_TOO_MANY, LN(call, WARDEN_ELDERS_MAX))
-                                      : NULL;
+    return elders > WARDEN_ELDERS_MAX ? say(call, MSG_POSTS_TOO_MANY, WARDEN_ELDERS_MAX) : NULL;
 }
 
 struct ledger_deed *posts_make_deed(struct ledger_call *call, const struct work *work,
@@ -184,8 +184,8 @@ struct ledger_deed *posts_make_deed(struct ledger_call *call, const struct work 
 
 const char *posts_say_given(struct ledger_call *call, const struct member *to, int64_t n)
 {
-    return is_nobody(to) ? LF(call, MSG_POSTS_TAKEN_BACK, LN(call, n))
-                         : LF(call, MSG_POSTS_GIVEN, LN(call, n), to->name);
+    return is_nobody(to) ? say(call, MSG_POSTS_TAKEN_BACK, n)
+                         : say(call, MSG_POSTS_GIVEN, n, to->name);
 }
 
 /* ---- in a browser ---- */
@@ -203,7 +203,7 @@ static const struct member *ask_receiver(const struct hand_over *giving)
     return find_receiver(
         giving, ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                                                          .name = "to",
-                                                         .label = LT(call, MSG_POSTS_TO_WHOM),
+                                                         .label = say(call, MSG_POSTS_TO_WHOM),
                                                          .width = 4,
                                                          .options = options,
                                                          .options_len = giving->receivers_len}));
@@ -215,7 +215,7 @@ const struct member *posts_ask_receiver(struct ledger_call *call, const struct m
     struct hand_over giving = {.call = call, .whose = whose, .works = works};
     list_receivers(&giving);
     if (giving.receivers_len == 0) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_POSTS_NO_RECEIVER), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTS_NO_RECEIVER), NULL);
         return NULL;
     }
     return ask_receiver(&giving);
@@ -226,7 +226,7 @@ const struct member *posts_ask_receiver(struct ledger_call *call, const struct m
 static void show_receivers(const struct hand_over *giving)
 {
     struct ledger_call *call = giving->call;
-    ledger_heading(call, LT(call, MSG_POSTS_TO_WHOM));
+    ledger_heading(call, say(call, MSG_POSTS_TO_WHOM));
     for (size_t i = 0; i < giving->receivers_len; i++) {
         const struct member *to = &giving->receivers[i];
         ledger_add(
@@ -244,12 +244,12 @@ static void show_rows(const struct hand_over *giving, const struct member *to)
     struct ledger_call *call = giving->call;
     struct works works = giving->works;
     ledger_title(call,
-                 is_nobody(to) ? name_receiver(call, to) : LF(call, MSG_POSTS_GIVE_TO, to->name),
-                 LT(call, MSG_POSTS_GIVE_TOUCH));
+                 is_nobody(to) ? name_receiver(call, to) : say(call, MSG_POSTS_GIVE_TO, to->name),
+                 say(call, MSG_POSTS_GIVE_TOUCH));
     /* Show the note about handing over requests only if the list has a request. Requests are sorted
      * first, so it is enough to test the first item. */
     if (works.all[0].kind == WORK_REQUEST) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_POSTS_GIVE_REQUESTS), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_POSTS_GIVE_REQUESTS), NULL);
     }
     struct ledger_window window = ledger_window(call, works.n);
     for (struct work *work = works.all + window.from; work < works.all + window.until; work++) {
@@ -272,14 +272,14 @@ bool posts_show_give(struct ledger_call *call, const struct member *whose)
     struct hand_over giving = {.call = call, .whose = whose, .works = work_list(call, whose)};
     list_receivers(&giving);
     const struct member *to = find_receiver(&giving, call->args[2]);
-    ledger_title(call, LT(call, MSG_POSTS_GIVE), whose != NULL ? whose->name : NULL);
+    ledger_title(call, say(call, MSG_POSTS_GIVE), whose != NULL ? whose->name : NULL);
     call->page.up = whose != NULL ? LP(call, "posts/of/%s", whose->id) : "posts";
     if (giving.works.n == 0) {
         if (!work_put_untold(call, whose)) {
-            ledger_note(call, OUTLINE_INFO, LT(call, MSG_POSTS_NO_WORK), NULL);
+            ledger_note(call, OUTLINE_INFO, say(call, MSG_POSTS_NO_WORK), NULL);
         }
     } else if (giving.receivers_len == 0) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_POSTS_NO_RECEIVER), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTS_NO_RECEIVER), NULL);
     } else if (to == NULL) {
         show_receivers(&giving);
     } else {

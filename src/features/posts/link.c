@@ -3,6 +3,7 @@
 
 #include "base/str.h"
 #include "core/i18n/msg/teams.h"
+#include "core/i18n/say.h"
 #include "core/store/body.h"
 #include "features/posts/pages.h"
 #include "features/roster/pages.h"
@@ -54,15 +55,15 @@ static void put_form(const struct roster_view *view, struct warden_links wardens
     struct ledger_call *call = view->call;
     struct ledger_option *options = arena_array(call->arena, view->people.n + 2, sizeof *options);
     size_t n = list_cards(view, wardens, link, options);
-    options[n++] = (struct ledger_option){.id = NO_CARD, .label = LT(call, MSG_POSTS_LINK_NONE)};
-    options[n++] = (struct ledger_option){.id = HAS_LEFT, .label = LT(call, MSG_POSTS_LINK_LEFT)};
+    options[n++] = (struct ledger_option){.id = NO_CARD, .label = say(call, MSG_POSTS_LINK_NONE)};
+    options[n++] = (struct ledger_option){.id = HAS_LEFT, .label = say(call, MSG_POSTS_LINK_LEFT)};
     const char *stored = find_stored_answer(link);
     ledger_form(call, MSG_POSTS_LINK, call->page.path);
     const char *card = ledger_field(
         call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                                     .name = "card",
-                                    .label = LF(call, MSG_POSTS_LINK_WHICH, link->account.name),
-                                    .hint = LT(call, MSG_POSTS_LINK_HINT),
+                                    .label = say(call, MSG_POSTS_LINK_WHICH, link->account.name),
+                                    .hint = say(call, MSG_POSTS_LINK_HINT),
                                     .stored = stored,
                                     .width = 4,
                                     .options = options,
@@ -73,7 +74,7 @@ static void put_form(const struct roster_view *view, struct warden_links wardens
     } else if (!str_equal(card, NO_CARD)) {
         json_object_set_new(body, "card", json_string(card));
     }
-    ledger_submit(call, "posts.save", LT(call, MSG_ROSTER_SAVE),
+    ledger_submit(call, "posts.save", say(call, MSG_ROSTER_SAVE),
                   roster_deed(view, OP_WARDEN_LINK, body, "posts", MSG_POSTS_LINKED));
 }
 
@@ -85,7 +86,7 @@ bool posts_show_link(struct ledger_call *call)
     for (const struct warden_link *link = wardens.all; link < wardens.all + wardens.n; link++) {
         if (view.roster != NULL && str_equal(link->account.id, call->args[1]) &&
             link->account.is_active && str_equal(link->account.station, call->station)) {
-            ledger_title(call, LT(call, MSG_POSTS_LINK),
+            ledger_title(call, say(call, MSG_POSTS_LINK),
                          link->estate[0] == '\0'
                              ? NULL
                              : people_building_words(call->catalogue, call->lang, link->estate,

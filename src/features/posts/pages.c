@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/domain/mechanism.h"
 #include "core/i18n/msg/teams.h"
+#include "core/i18n/say.h"
 #include "core/staff/former_post.h"
 #include "core/staff/member.h"
 #include "features/posts/review.h"
@@ -46,7 +47,7 @@ static int put_mentions(struct ledger_call *call, const struct mention *first, b
             continue;
         }
         if (n++ == 0) {
-            ledger_heading(call, LT(call, is_stale ? MSG_POSTS_TO_CHANGE : MSG_POSTS_ALSO_NAMED));
+            ledger_heading(call, say(call, is_stale ? MSG_POSTS_TO_CHANGE : MSG_POSTS_ALSO_NAMED));
         }
         ledger_add(call,
                    (struct outline_part){.kind = OUTLINE_ROW,
@@ -64,14 +65,14 @@ static int put_mentions(struct ledger_call *call, const struct mention *first, b
 
 static void put_tabs(struct ledger_call *call, bool is_staff)
 {
-    ledger_title(call, LT(call, MSG_POSTS_TITLE), NULL);
+    ledger_title(call, say(call, MSG_POSTS_TITLE), NULL);
     call->page.up = "";
     for (int i = 0; i < 2; i++) {
         ledger_add(call,
                    (struct outline_part){
                        .kind = OUTLINE_TAB,
                        .id = i == 0 ? "posts.waiting" : "posts.staff",
-                       .label = LT(call, i == 0 ? MSG_POSTS_TAB_WAITING : MSG_POSTS_TAB_STAFF),
+                       .label = say(call, i == 0 ? MSG_POSTS_TAB_WAITING : MSG_POSTS_TAB_STAFF),
                        .state = is_staff == (i == 1) ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
                        .go = i == 0 ? "posts" : "posts/staff"});
     }
@@ -86,13 +87,13 @@ static int put_unlinked(struct ledger_call *call)
             continue;
         }
         if (n++ == 0) {
-            ledger_heading(call, LT(call, MSG_POSTS_UNLINKED));
+            ledger_heading(call, say(call, MSG_POSTS_UNLINKED));
         }
-        ledger_add(
-            call, (struct outline_part){.kind = OUTLINE_ROW,
-                                        .id = LP(call, "link.%s", link->account.id),
-                                        .label = LF(call, MSG_POSTS_LINK_WHICH, link->account.name),
-                                        .go = LP(call, "posts/link/%s", link->account.id)});
+        ledger_add(call, (struct outline_part){
+                             .kind = OUTLINE_ROW,
+                             .id = LP(call, "link.%s", link->account.id),
+                             .label = say(call, MSG_POSTS_LINK_WHICH, link->account.name),
+                             .go = LP(call, "posts/link/%s", link->account.id)});
     }
     return n;
 }
@@ -105,10 +106,10 @@ static bool show_waiting(struct ledger_call *call)
     int n = put_mentions(call, mentions_list_departed(&search), true, false);
     n += put_unlinked(call);
     if (files.n > 0) {
-        ledger_heading(call, LT(call, MSG_POSTS_FILES));
+        ledger_heading(call, say(call, MSG_POSTS_FILES));
         work_put_table(call, files, NULL);
     } else if (n == 0) {
-        ledger_note(call, OUTLINE_GOOD, LT(call, MSG_POSTS_NOTHING), NULL);
+        ledger_note(call, OUTLINE_GOOD, say(call, MSG_POSTS_NOTHING), NULL);
     }
     return true;
 }
@@ -168,13 +169,13 @@ static const char *say_standing(struct ledger_call *call, const struct member *a
                                 bool is_here)
 {
     if (!account->is_active) {
-        return LT(call, MSG_POSTS_ENDED);
+        return say(call, MSG_POSTS_ENDED);
     }
     if (!is_here) {
-        return LT(call, MSG_POSTS_MOVED);
+        return say(call, MSG_POSTS_MOVED);
     }
     if (warden_has_left(call->store, account->id)) {
-        return LT(call, MSG_POSTS_LEFT);
+        return say(call, MSG_POSTS_LEFT);
     }
     return name_role(call, account);
 }
@@ -191,7 +192,7 @@ static bool show_account(struct ledger_call *call, const struct member *account)
         call->page.up = call->is_browser ? "shift" : LEDGER_TO_DESK;
     }
     if (str_equal(call->args[2], "saved")) {
-        ledger_note(call, OUTLINE_GOOD, LT(call, MSG_POSTS_SAVED), NULL);
+        ledger_note(call, OUTLINE_GOOD, say(call, MSG_POSTS_SAVED), NULL);
     }
     if (account->role == MEMBER_WARDEN && account->is_active && is_here &&
         catalogue_find_roster(call->catalogue, call->station) != NULL) {
@@ -201,12 +202,12 @@ static bool show_account(struct ledger_call *call, const struct member *account)
     const struct mention *mentions = is_manager(call) ? mentions_list(&search, account->id) : NULL;
     (void)put_mentions(call, mentions, true, true);
     (void)put_mentions(call, mentions, false, true);
-    ledger_heading(call, LT(call, MSG_POSTS_WORK));
+    ledger_heading(call, say(call, MSG_POSTS_WORK));
     bool has_untold = work_put_untold(call, account);
     if (works.n > 0) {
         work_put_table(call, works, account);
     } else if (!has_untold) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_POSTS_NO_WORK), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_POSTS_NO_WORK), NULL);
     }
     return true;
 }
@@ -217,8 +218,8 @@ static bool show(struct ledger_call *call)
 {
     const char *word = call->args[0];
     if (call->keys == NULL) {
-        ledger_title(call, LT(call, MSG_POSTS_TITLE), NULL);
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_POSTS_OFFLINE), NULL);
+        ledger_title(call, say(call, MSG_POSTS_TITLE), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTS_OFFLINE), NULL);
         call->page.up = LEDGER_TO_DESK;
         return true;
     }
@@ -249,8 +250,8 @@ static void offer(struct ledger_call *call)
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "ledger.posts",
                                                .icon = "swap",
-                                               .label = LT(call, MSG_POSTS_TITLE),
-                                               .line = LT(call, MSG_POSTS_LINE),
+                                               .label = say(call, MSG_POSTS_TITLE),
+                                               .line = say(call, MSG_POSTS_LINE),
                                                .go = "posts"});
     }
 }

@@ -14,6 +14,7 @@
 #include "core/i18n/msg/households.h"
 #include "core/i18n/msg/news.h"
 #include "core/i18n/msg/teams.h"
+#include "core/i18n/say.h"
 #include "core/staff/member.h"
 #include "core/store/database/colleagues.h"
 #include "core/store/internal.h"
@@ -287,8 +288,8 @@ bool work_put_untold(struct ledger_call *call, const struct member *whose)
                    (struct outline_part){.kind = OUTLINE_ROW,
                                          .id = "posts.untold",
                                          .icon = "phone",
-                                         .label = LF(call, MSG_UNTOLD_LEFT, LN(call, (int64_t)n)),
-                                         .line = LT(call, MSG_UNTOLD_LEFT_LINE),
+                                         .label = say(call, MSG_UNTOLD_LEFT, n),
+                                         .line = say(call, MSG_UNTOLD_LEFT_LINE),
                                          .go = call->is_browser ? LEDGER_TO_WEB "/tell" : NULL});
     }
     return n > 0;
@@ -297,10 +298,10 @@ bool work_put_untold(struct ledger_call *call, const struct member *whose)
 const char *work_name_kind(const struct ledger_call *call, const struct work *work)
 {
     if (work->is_news) {
-        return LT(call, MSG_UNTOLD_OWN_CALL);
+        return say(call, MSG_UNTOLD_OWN_CALL);
     }
     static const char *const words[] = {"request", "call_back", "file", "building", "elder"};
-    return work->kind == WORK_DAY_OFF ? LT(call, MSG_DAY_OFF_TITLE)
+    return work->kind == WORK_DAY_OFF ? say(call, MSG_DAY_OFF_TITLE)
                                       : text_word(call->lang, "posts_kind", words[work->kind]);
 }
 
@@ -308,14 +309,14 @@ struct outline_part work_make_row(struct ledger_call *call, struct work *work)
 {
     work_open(call, work);
     const char *former = work->former[0] == '\0' ? ""
-                                                 : LF(call, MSG_POSTS_FORMER_IS,
-                                                      ledger_member_name(call, work->former));
+                                                 : say(call, MSG_POSTS_FORMER_IS,
+                                                       ledger_member_name(call, work->former));
     bool is_free = work->holder[0] == '\0';
     const char *tag = NULL;
     if (is_free) {
-        tag = LT(call, MSG_CARE_NO_STEWARD);
+        tag = say(call, MSG_CARE_NO_STEWARD);
     } else if (work->is_of_other_grid) {
-        tag = LT(call, MSG_POSTS_OTHER_GRID);
+        tag = say(call, MSG_POSTS_OTHER_GRID);
     }
     return (struct outline_part){
         .kind = OUTLINE_ROW,
@@ -343,8 +344,8 @@ static struct works filter_by_former(struct ledger_call *call, struct works work
         }
     }
     const char *former = n == 0 ? ""
-                                : ledger_filter(call, "former", LT(call, MSG_POSTS_FORMER),
-                                                LT(call, MSG_POSTS_ANY_FORMER), options, n);
+                                : ledger_filter(call, "former", say(call, MSG_POSTS_FORMER),
+                                                say(call, MSG_POSTS_ANY_FORMER), options, n);
     for (size_t i = 0; i < works.n; i++) {
         if (former[0] == '\0' || str_equal(works.all[i].former, former)) {
             works.all[kept++] = works.all[i];
@@ -363,12 +364,12 @@ void work_put_table(struct ledger_call *call, struct works works, const struct m
     struct outline_part give = {.kind = call->is_browser ? OUTLINE_TOOL : OUTLINE_MAIN,
                                 .id = "posts.give",
                                 .icon = "swap",
-                                .label = LT(call, MSG_POSTS_GIVE),
+                                .label = say(call, MSG_POSTS_GIVE),
                                 .go = LP(call, "%s/%s", call->is_browser ? "shift" : "posts/give",
                                          whose != NULL ? whose->id : POSTS_STATION),
                                 .takes_ticks = call->is_browser};
     if (call->is_browser) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_POSTS_GIVE_HINT), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_POSTS_GIVE_HINT), NULL);
         works = filter_by_former(call, works);
     }
     ledger_add(call, give);

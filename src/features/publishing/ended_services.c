@@ -2,6 +2,7 @@
  * and the search drop such an activity by themselves, but a service's text needs a person. */
 #include "core/content/catalogue/ended.h"
 #include "core/i18n/msg/content_checks.h"
+#include "core/i18n/say.h"
 #include "core/pages/ledger.h"
 
 /* Returns NULL if the service is as it should be. */
@@ -12,8 +13,8 @@ static const char *describe(struct ledger_call *call, const struct service *serv
                                       : NULL;
     return series != NULL && catalogue_is_for(series->station, call->station) &&
                    ended_is_object(call->catalogue, CONTENT_SERIES, series->id, call->now)
-               ? LF(call, MSG_ENDED_SERVICE, text_in(service->name, call->lang),
-                    text_in(series->name, call->lang))
+               ? say(call, MSG_ENDED_SERVICE, text_in(service->name, call->lang),
+                     text_in(series->name, call->lang))
                : NULL;
 }
 
@@ -26,7 +27,7 @@ static void remind(struct ledger_call *call)
                                                    .id = "ended",
                                                    .icon = "calendar",
                                                    .label = label,
-                                                   .line = LT(call, MSG_ENDED_LINE),
+                                                   .line = say(call, MSG_ENDED_LINE),
                                                    .go = "ended"});
             return;
         }
@@ -39,17 +40,17 @@ static bool show(struct ledger_call *call)
     if (!member_may_publish(call->member) || call->args[0][0] != '\0') {
         return false;
     }
-    ledger_title(call, LT(call, MSG_ENDED_TITLE), NULL);
+    ledger_title(call, say(call, MSG_ENDED_TITLE), NULL);
     call->page.up = LEDGER_TO_DESK;
     for (size_t i = 0; i < call->catalogue->services_len; i++) {
         const char *label = describe(call, &call->catalogue->services[i]);
         if (label != NULL) {
-            ledger_note(call, OUTLINE_CAUTION, label, LT(call, MSG_ENDED_HELP));
+            ledger_note(call, OUTLINE_CAUTION, label, say(call, MSG_ENDED_HELP));
             n++;
         }
     }
     if (n == 0) {
-        ledger_note(call, OUTLINE_GOOD, LT(call, MSG_ENDED_NONE), NULL);
+        ledger_note(call, OUTLINE_GOOD, say(call, MSG_ENDED_NONE), NULL);
     }
     return true;
 }

@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/station_periods.h"
 #include "core/i18n/msg/content_checks.h"
+#include "core/i18n/say.h"
 #include "core/pages/ledger.h"
 
 enum { WARNING_DAYS = 31, WARNINGS_MAX = 3 };
@@ -27,8 +28,8 @@ static const char *check_calendar(struct ledger_call *call, day_number today)
     if ((last == 0 && catalogue->feasts_len == 0) || last - today >= WARNING_DAYS) {
         return NULL;
     }
-    return last >= today ? LF(call, MSG_EXPIRY_CALENDAR, format_day(call, last))
-                         : LF(call, MSG_EXPIRY_CALENDAR_OVER, LN(call, date_of_day(today).year));
+    return last >= today ? say(call, MSG_EXPIRY_CALENDAR, format_day(call, last))
+                         : say(call, MSG_EXPIRY_CALENDAR_OVER, date_of_day(today).year);
 }
 
 static bool needs_terms(const struct ledger_call *call, const char *station,
@@ -58,7 +59,7 @@ static const char *check_terms(struct ledger_call *call, day_number today)
         is_needed = is_needed || needs_terms(call, queue->station, &queue->recurrence, last);
     }
     return is_needed && last != 0 && last - today < WARNING_DAYS
-               ? LF(call, MSG_EXPIRY_TERM, format_day(call, last))
+               ? say(call, MSG_EXPIRY_TERM, format_day(call, last))
                : NULL;
 }
 
@@ -107,7 +108,7 @@ static const char *check_rota(struct ledger_call *call, day_number today)
     for (day_number day = last + 1; day <= today + WARNING_DAYS; day++) {
         if ((day_type(&catalogue->calendar, day) & dated & ~weekly) != 0 &&
             is_planned_by_dates(call, day)) {
-            return LF(call, MSG_EXPIRY_ROTA, format_day(call, day));
+            return say(call, MSG_EXPIRY_ROTA, format_day(call, day));
         }
     }
     return NULL;
@@ -148,7 +149,7 @@ static void remind(struct ledger_call *call)
                              .icon = "calendar",
                              .label = warnings[0].label,
                              .line = n > 1 ? text_join(call->arena, call->lang, others, n - 1)
-                                           : LT(call, warnings[0].line),
+                                           : say(call, warnings[0].line),
                              .go = "expiry"});
     }
 }
@@ -160,22 +161,22 @@ static bool show(struct ledger_call *call)
         return false;
     }
     size_t n = list_warnings(call, warnings);
-    ledger_title(call, LT(call, MSG_EXPIRY_TITLE), NULL);
+    ledger_title(call, say(call, MSG_EXPIRY_TITLE), NULL);
     call->page.up = LEDGER_TO_DESK;
     for (size_t i = 0; i < n; i++) {
-        ledger_note(call, OUTLINE_CAUTION, warnings[i].label, LT(call, warnings[i].help));
+        ledger_note(call, OUTLINE_CAUTION, warnings[i].label, say(call, warnings[i].help));
         if (call->memory != NULL) { /* only a browser has the editor */
             ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                    .id = LP(call, "open.%zu", i),
                                                    .icon = "calendar",
-                                                   .label = LT(call, warnings[i].open),
+                                                   .label = say(call, warnings[i].open),
                                                    .go = LP(call, LEDGER_TO_CONTENT "%s?station=%s",
                                                             content_kind_word(warnings[i].kind),
                                                             call->station)});
         }
     }
     if (n == 0) {
-        ledger_note(call, OUTLINE_GOOD, LT(call, MSG_EXPIRY_NONE), NULL);
+        ledger_note(call, OUTLINE_GOOD, say(call, MSG_EXPIRY_NONE), NULL);
     }
     return true;
 }

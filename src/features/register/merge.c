@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "features/care/file.h"
 #include "features/register/pages.h"
 #include "features/register/parts.h"
@@ -59,7 +60,7 @@ static const struct entry *ask(const struct pair *pair, const char *name, const 
     const char *chosen = ledger_field(
         call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                                     .name = name,
-                                    .label = LF(call, MSG_REGISTER_WHICH, label),
+                                    .label = say(call, MSG_REGISTER_WHICH, label),
                                     .options = options,
                                     .options_len = sizeof options / sizeof options[0]});
     return str_equal(chosen, options[1].id) ? &pair->duplicate : &pair->kept;
@@ -105,7 +106,7 @@ static struct person_details ask_details(const struct pair *pair)
         }
     }
     if (disagree(pair, DETAIL_CONTACT) || disagree(pair, DETAIL_CONTACT_PHONE)) {
-        const struct entry *right = ask(pair, "contact", LT(call, MSG_PEOPLE_CONTACT),
+        const struct entry *right = ask(pair, "contact", say(call, MSG_PEOPLE_CONTACT),
                                         say_contact(call, kept), say_contact(call, duplicate));
         details.contact = right->details->contact;
         details.contact_phone = right->details->contact_phone;
@@ -119,7 +120,7 @@ static const struct entry *ask_home(const struct pair *pair)
     const char *one = pick_address(call, &pair->kept),
                *other = pick_address(call, &pair->duplicate);
     return str_equal(one, other) ? &pair->kept
-                                 : ask(pair, "address", LT(call, MSG_PEOPLE_ADDRESS), one, other);
+                                 : ask(pair, "address", say(call, MSG_PEOPLE_ADDRESS), one, other);
 }
 
 static enum person_state ask_state(const struct pair *pair)
@@ -128,7 +129,7 @@ static enum person_state ask_state(const struct pair *pair)
     enum person_state one = pair->kept.person->state, other = pair->duplicate.person->state;
     return one == other
                ? one
-               : ask(pair, "state", LT(call, MSG_REGISTER_WHERE_NOW),
+               : ask(pair, "state", say(call, MSG_REGISTER_WHERE_NOW),
                      people_state_words(one, call->lang), people_state_words(other, call->lang))
                      ->person->state;
 }
@@ -139,11 +140,11 @@ static const char *say_file(struct ledger_call *call, const struct person *perso
 {
     struct care_file file;
     if (!care_file_find(call->store, person->id, &file) || file.is_over) {
-        return LT(call, MSG_REGISTER_NO_FILE);
+        return say(call, MSG_REGISTER_NO_FILE);
     }
     return file.steward[0] != '\0'
-               ? LF(call, MSG_REGISTER_FILE_OF, ledger_member_name(call, file.steward))
-               : LT(call, MSG_RESIDENT_HAS_FILE);
+               ? say(call, MSG_REGISTER_FILE_OF, ledger_member_name(call, file.steward))
+               : say(call, MSG_RESIDENT_HAS_FILE);
 }
 
 static void add_entry(struct ledger_call *call, const struct entry *entry)
@@ -173,15 +174,14 @@ static void add_comparison(const struct pair *pair)
         MSG_PEOPLE_CLASSES, MSG_CARE_FILES,      MSG_RESIDENT_LAST_VISIT};
     struct ledger_call *call = pair->call;
     for (size_t i = 0; i < sizeof columns / sizeof columns[0]; i++) {
-        ledger_column(call, LT(call, columns[i]));
+        ledger_column(call, say(call, columns[i]));
     }
     add_entry(call, &pair->kept);
     add_entry(call, &pair->duplicate);
     bool has_two = has_open_file(call, &pair->duplicate);
-    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_REGISTER_MERGE_FINAL),
-                LP(call, "%s%s%s",
-                   LF(call, MSG_REGISTER_MERGE_LINE, LN(call, pair->kept.person->number)),
-                   has_two ? " " : "", has_two ? LT(call, MSG_REGISTER_MERGE_FILES) : ""));
+    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_REGISTER_MERGE_FINAL),
+                LP(call, "%s%s%s", say(call, MSG_REGISTER_MERGE_LINE, pair->kept.person->number),
+                   has_two ? " " : "", has_two ? say(call, MSG_REGISTER_MERGE_FILES) : ""));
 }
 
 static const struct ledger_deed *ask_all(const struct pair *pair)
@@ -201,7 +201,7 @@ static const struct ledger_deed *ask_all(const struct pair *pair)
     /* Also if it does not change: an undone visit has the state worked out again from the log. */
     json_object_set_new(body, "state", json_string(person_state_word(state)));
     return pick_save(call, body, &details, LP(call, PEOPLE_TO_RESIDENT "/%s", kept->id),
-                     LT(call, MSG_REGISTER_MERGED));
+                     say(call, MSG_REGISTER_MERGED));
 }
 
 bool register_show_merge(struct ledger_call *call)
@@ -211,20 +211,20 @@ bool register_show_merge(struct ledger_call *call)
     if (call->args[1][0] == '\0') {
         ticks = ledger_ticks(call);
     }
-    ledger_title(call, LT(call, MSG_REGISTER_MERGE_TITLE), NULL);
+    ledger_title(call, say(call, MSG_REGISTER_MERGE_TITLE), NULL);
     call->page.up = "people";
     if (ticks.n != 2 || !find_pair(call, ticks.ids, &pair)) {
         ledger_note(call, OUTLINE_INFO,
-                    LT(call, ticks.n != 2 ? MSG_REGISTER_TICK_TWO : MSG_REGISTER_PAIR_GONE), NULL);
+                    say(call, ticks.n != 2 ? MSG_REGISTER_TICK_TWO : MSG_REGISTER_PAIR_GONE), NULL);
         return true;
     }
     ledger_form(call, MSG_REGISTER_MERGE_TITLE,
                 LP(call, "people/merge/%s/%s", pair.kept.person->id, pair.duplicate.person->id));
     add_comparison(&pair);
-    ledger_submit(call, "people.merge", LT(call, MSG_REGISTER_MERGE), ask_all(&pair));
+    ledger_submit(call, "people.merge", say(call, MSG_REGISTER_MERGE), ask_all(&pair));
     ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
                                            .id = "people.apart",
-                                           .label = LT(call, MSG_REGISTER_APART),
+                                           .label = say(call, MSG_REGISTER_APART),
                                            .deed = register_tell_apart(
                                                call, &pair.duplicate, pair.kept.person, "people")});
     return true;

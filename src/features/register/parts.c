@@ -3,6 +3,7 @@
 #include <jansson.h>
 
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "features/residents/details.h"
 #include "lib/db/db.h"
 
@@ -24,7 +25,7 @@ const struct ledger_deed *register_tell_apart(struct ledger_call *call, const st
 {
     json_t *body = register_make_body(one->person);
     json_object_set_new(body, "apart", json_string(other->id));
-    return pick_save(call, body, one->details, then, LT(call, MSG_REGISTER_APART_SAID));
+    return pick_save(call, body, one->details, then, say(call, MSG_REGISTER_APART_SAID));
 }
 
 instant register_find_last_visit(struct ledger_call *call, const char *person)

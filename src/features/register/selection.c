@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/counter.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "core/pages/table.h"
 #include "features/care/content.h"
 #include "features/register/pages.h"
@@ -63,8 +64,8 @@ static const char *ask_grid(struct ledger_call *call)
                 (struct ledger_option){.id = grid->id, .label = text_in(grid->name, call->lang)};
         }
     }
-    return n > 1 ? ledger_filter(call, "grid", LT(call, MSG_COUNTER_GRID),
-                                 LT(call, MSG_REGISTER_ALL_GRIDS), options, n)
+    return n > 1 ? ledger_filter(call, "grid", say(call, MSG_COUNTER_GRID),
+                                 say(call, MSG_REGISTER_ALL_GRIDS), options, n)
                  : "";
 }
 
@@ -72,13 +73,13 @@ static void ask_age(struct ledger_call *call, struct filters *filters)
 {
     static const int ages[] = {60, 65, 70, 75, 80, 85, 90, 100};
     struct ledger_option options[1 + sizeof ages / sizeof ages[0]] = {
-        {.id = "child", .label = LF(call, MSG_REGISTER_AGE_UNDER, LN(call, ADULT_AGE))}};
+        {.id = "child", .label = say(call, MSG_REGISTER_AGE_UNDER, ADULT_AGE)}};
     for (size_t i = 0; i < sizeof ages / sizeof ages[0]; i++) {
         options[1 + i].id = LN(call, ages[i]);
-        options[1 + i].label = LF(call, MSG_FILES_AGE_FROM, options[1 + i].id);
+        options[1 + i].label = say(call, MSG_FILES_AGE_FROM, options[1 + i].id);
     }
     const char *chosen =
-        ledger_filter(call, "age", LT(call, MSG_FILES_AGE), LT(call, MSG_REGISTER_ALL_AGES),
+        ledger_filter(call, "age", say(call, MSG_FILES_AGE), say(call, MSG_REGISTER_ALL_AGES),
                       options, sizeof options / sizeof options[0]);
     int64_t youngest = chosen[0] != '\0' ? 0 : -1;
     (void)str_to_int(chosen, 0, AGE_MOST, &youngest);
@@ -91,24 +92,24 @@ static struct filters ask_filters(struct ledger_call *call)
     struct filters filters = {.class = "", .today = date_of_day(day_of_instant(call->now))};
     size_t n = 0;
     filters.words =
-        listing_parse_words(ledger_search(call, LT(call, MSG_REGISTER_FIND)), call->arena);
+        listing_parse_words(ledger_search(call, say(call, MSG_REGISTER_FIND)), call->arena);
     filters.grid = ask_grid(call);
     const struct ledger_option *options = pick_estate_options(call, &n);
     filters.estate =
-        pick_estate(call, ledger_filter(call, "estate", LT(call, MSG_FILES_ESTATE),
-                                        LT(call, MSG_REGISTER_ALL_ESTATES), options, n));
+        pick_estate(call, ledger_filter(call, "estate", say(call, MSG_FILES_ESTATE),
+                                        say(call, MSG_REGISTER_ALL_ESTATES), options, n));
     if (filters.estate != NULL) {
         options = pick_building_options(call, filters.estate, &n);
         filters.building =
             pick_building(call, filters.estate,
-                          ledger_filter(call, "building", LT(call, MSG_REGISTER_BUILDING),
-                                        LT(call, MSG_REGISTER_ALL_BUILDINGS), options, n));
+                          ledger_filter(call, "building", say(call, MSG_REGISTER_BUILDING),
+                                        say(call, MSG_REGISTER_ALL_BUILDINGS), options, n));
     }
     ask_age(call, &filters);
     options = pick_class_options_with(call, NULL, &n);
     if (n > 0) {
-        filters.class = ledger_filter(call, "class", LT(call, MSG_PEOPLE_CLASSES),
-                                      LT(call, MSG_REGISTER_ALL_CLASSES), options, n);
+        filters.class = ledger_filter(call, "class", say(call, MSG_PEOPLE_CLASSES),
+                                      say(call, MSG_REGISTER_ALL_CLASSES), options, n);
     }
     return filters;
 }
@@ -197,7 +198,7 @@ static void add_tabs(struct ledger_call *call, const struct register_selection *
                 (struct outline_part){
                     .kind = OUTLINE_TAB,
                     .id = LP(call, "list.%s", tabs[tab].word),
-                    .label = LT(call, tabs[tab].label),
+                    .label = say(call, tabs[tab].label),
                     .tag = LN(call, (int64_t)counts[tab]),
                     .tone = tab == ALIKE && counts[tab] > 0 ? OUTLINE_CAUTION : OUTLINE_INFO,
                     .state = tabs[tab].word == selection->tab ? OUTLINE_CHOSEN : OUTLINE_PLAIN,

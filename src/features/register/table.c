@@ -6,6 +6,7 @@
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/register.h"
 #include "core/i18n/msg/tables.h"
+#include "core/i18n/say.h"
 #include "core/staff/administration.h"
 #include "features/care/file.h"
 #include "features/register/pages.h"
@@ -38,19 +39,18 @@ static void add_title(const struct table *table)
     const struct register_selection *selection = &table->selection;
     struct building building;
     const char *line =
-        LF(call, people_may(call, "") ? MSG_REGISTER_LINE_ALL : MSG_REGISTER_LINE_OWN,
-           LN(call, (int64_t)selection->residents), LN(call, (int64_t)selection->households));
+        say(call, people_may(call, "") ? MSG_REGISTER_LINE_ALL : MSG_REGISTER_LINE_OWN,
+            selection->residents, selection->households);
     if (selection->building != 0 &&
         people_building(call->store, selection->estate->id, selection->building, &building)) {
         const char *facts = building_facts(&building, call->lang, call->arena);
-        line = facts[0] != '\0' ? LP(call, "%s · %s", line, LF(call, MSG_RESIDENT_BUILDING, facts))
+        line = facts[0] != '\0' ? LP(call, "%s · %s", line, say(call, MSG_RESIDENT_BUILDING, facts))
                                 : line;
     }
     if (may_export(call) && selection->n > EXPORT_ROWS_MOST) {
-        line = LP(call, "%s · %s", line,
-                  LF(call, MSG_REGISTER_EXPORT_MOST, LN(call, EXPORT_ROWS_MOST)));
+        line = LP(call, "%s · %s", line, say(call, MSG_REGISTER_EXPORT_MOST, EXPORT_ROWS_MOST));
     }
-    ledger_title(call, LT(call, MSG_PEOPLE_TITLE), line);
+    ledger_title(call, say(call, MSG_PEOPLE_TITLE), line);
     call->page.up = "";
 }
 
@@ -70,12 +70,12 @@ static void add_tools(const struct table *table)
         ledger_tool(call, "people.imports", NULL, MSG_IMPORTS_TITLE, IMPORTS_PATH);
     }
     if (may_export(call) && selection->n > 0 && selection->n <= EXPORT_ROWS_MOST) {
-        ledger_offer_export(call, LF(call, MSG_REGISTER_EXPORT, LN(call, (int64_t)selection->n)));
+        ledger_offer_export(call, say(call, MSG_REGISTER_EXPORT, selection->n));
     }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                            .id = "people.new",
                                            .icon = "plus",
-                                           .label = LT(call, MSG_PEOPLE_NEW),
+                                           .label = say(call, MSG_PEOPLE_NEW),
                                            .go = LP(call, "people/new%s", place)});
 }
 
@@ -95,7 +95,7 @@ static void add_tick_tools(const struct table *table)
             ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
                                                    .id = LP(call, "ticked.%s", tools[i].word),
                                                    .icon = tools[i].icon,
-                                                   .label = LT(call, tools[i].label),
+                                                   .label = say(call, tools[i].label),
                                                    .go = LP(call, "people/%s", tools[i].word),
                                                    .takes_ticks = true});
         }
@@ -109,7 +109,7 @@ static void add_sorting_column(const struct table *table, enum msg label, bool i
     struct ledger_call *call = table->call;
     if (table->is_of_ticks) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_COLUMN,
-                                               .label = LT(call, label),
+                                               .label = say(call, label),
                                                .is_number = is_age});
         return;
     }
@@ -118,7 +118,7 @@ static void add_sorting_column(const struct table *table, enum msg label, bool i
         (struct outline_part){
             .kind = OUTLINE_COLUMN,
             .id = is_age ? "order.age" : "order.address",
-            .label = LT(call, label),
+            .label = say(call, label),
             .state = is_age == table->selection.is_by_age ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
             .is_number = is_age,
             .go = LP(call, REGISTER_LIST "/%s%s", table->selection.tab, is_age ? "/age" : "")});
@@ -129,20 +129,20 @@ static void add_columns(const struct table *table)
     static const enum msg exported[] = {MSG_RESIDENT_NUMBER, MSG_PEOPLE_BORN, MSG_PEOPLE_CONTACT,
                                         MSG_PEOPLE_CONTACT_PHONE, MSG_TABLE_STATE};
     struct ledger_call *call = table->call;
-    ledger_column(call, LT(call, MSG_PEOPLE_NAME));
-    ledger_column(call, LT(call, MSG_PEOPLE_SEX));
+    ledger_column(call, say(call, MSG_PEOPLE_NAME));
+    ledger_column(call, say(call, MSG_PEOPLE_SEX));
     add_sorting_column(table, MSG_FILES_AGE, true);
     add_sorting_column(table, MSG_PEOPLE_ADDRESS, false);
-    ledger_column(call, LT(call, MSG_PEOPLE_PHONE));
+    ledger_column(call, say(call, MSG_PEOPLE_PHONE));
     if (table->has_classes) {
-        ledger_column(call, LT(call, MSG_PEOPLE_CLASSES));
+        ledger_column(call, say(call, MSG_PEOPLE_CLASSES));
     }
     if (table->has_care) {
-        ledger_column(call, LT(call, MSG_CARE_STEWARD));
-        ledger_column(call, LT(call, MSG_RESIDENT_LAST_VISIT));
+        ledger_column(call, say(call, MSG_CARE_STEWARD));
+        ledger_column(call, say(call, MSG_RESIDENT_LAST_VISIT));
     }
     for (size_t i = 0; call->is_export && i < sizeof exported / sizeof exported[0]; i++) {
-        ledger_column(call, LT(call, exported[i]));
+        ledger_column(call, say(call, exported[i]));
     }
 }
 
@@ -168,7 +168,7 @@ static void add_care(struct ledger_call *call, const struct listing_row *row, co
     bool is_this_year =
         date_of_day(day_of_instant(at)).year == date_of_day(day_of_instant(call->now)).year;
     ledger_value(call, file.steward[0] != '\0' ? ledger_member_name(call, file.steward)
-                                               : LT(call, MSG_REGISTER_NO_STEWARD));
+                                               : say(call, MSG_REGISTER_NO_STEWARD));
     const char *day = NULL;
     if (at != 0) {
         day = is_this_year && !call->is_export ? text_date(call->arena, call->lang, at)
@@ -212,19 +212,19 @@ static void add_likeness(struct ledger_call *call, const struct entry *entry,
     }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_REMARK,
                                            .tone = OUTLINE_CAUTION,
-                                           .label = LF(call, MSG_REGISTER_MAY_BE, like->name,
-                                                       pick_address(call, &older)),
+                                           .label = say(call, MSG_REGISTER_MAY_BE, like->name,
+                                                        pick_address(call, &older)),
                                            .line = alike_say(alike_compare(row, like), call->lang),
                                            .is_personal = true});
     ledger_add(call,
                (struct outline_part){.kind = OUTLINE_BUTTON,
                                      .id = LP(call, "apart.%d", (int)row->number),
-                                     .label = LT(call, MSG_REGISTER_APART),
+                                     .label = say(call, MSG_REGISTER_APART),
                                      .deed = register_tell_apart(call, entry, older.person, NULL)});
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_BUTTON,
                          .id = LP(call, "merge.%d", (int)row->number),
-                         .label = LT(call, MSG_REGISTER_COMPARE),
+                         .label = say(call, MSG_REGISTER_COMPARE),
                          .go = LP(call, "people/merge/%s/%s", older.person->id, entry->person->id),
                          .is_personal = true});
 }
@@ -257,7 +257,7 @@ static void add_resident(const struct table *table, uint32_t index)
     }
     ledger_add(call, (struct outline_part){.kind = OUTLINE_BUTTON,
                                            .id = LP(call, "change.%d", (int)row->number),
-                                           .label = LT(call, MSG_RESIDENT_CHANGE),
+                                           .label = say(call, MSG_RESIDENT_CHANGE),
                                            .go = LP(call, PEOPLE_PERSON "/%s", person->id),
                                            .is_aside = true});
     if (table->selection.older[index] != 0) {
@@ -315,7 +315,7 @@ bool register_show_table(struct ledger_call *call)
     if (table.selection.n == 0) {
         ledger_note(
             call, OUTLINE_INFO,
-            LT(call, table.selection.listing.n > 0 ? MSG_TABLE_NO_MATCH : MSG_REGISTER_EMPTY),
+            say(call, table.selection.listing.n > 0 ? MSG_TABLE_NO_MATCH : MSG_REGISTER_EMPTY),
             NULL);
         return true;
     }
@@ -338,13 +338,13 @@ bool register_show_export(struct ledger_call *call)
     table.is_of_ticks = true;
     register_select_ticked(call, &table.selection);
     const char *count = LN(call, (int64_t)table.selection.n);
-    ledger_title(call, LT(call, MSG_REGISTER_TICKED), LF(call, MSG_PEOPLE_COUNT, count));
+    ledger_title(call, say(call, MSG_REGISTER_TICKED), say(call, MSG_PEOPLE_COUNT, count));
     call->page.up = "people";
     if (table.selection.n == 0) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_REGISTER_NONE_TICKED), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_REGISTER_NONE_TICKED), NULL);
         return true;
     }
-    ledger_offer_export(call, LF(call, MSG_REGISTER_EXPORT, count));
+    ledger_offer_export(call, say(call, MSG_REGISTER_EXPORT, count));
     add_rows(&table);
     return true;
 }

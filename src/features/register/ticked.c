@@ -5,6 +5,7 @@
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/households.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "core/staff/member.h"
 #include "features/care/page_family.h"
 #include "features/register/pages.h"
@@ -41,14 +42,14 @@ static struct ticked begin(struct ledger_call *call, enum msg title, bool lacks_
         ticked.n += is_wanted;
         ticked.skipped += !is_wanted;
     }
-    ledger_title(call, LT(call, title), LF(call, MSG_PEOPLE_COUNT, LN(call, (int64_t)ticked.n)));
+    ledger_title(call, say(call, title), say(call, MSG_PEOPLE_COUNT, ticked.n));
     call->page.up = "people";
     if (ticks.n == 0) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_REGISTER_NONE_TICKED), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_REGISTER_NONE_TICKED), NULL);
     } else if (ticked.skipped > 0) {
         ledger_note(call, OUTLINE_CAUTION,
-                    LF(call, lacks_file ? MSG_REGISTER_FILES_SKIPPED : MSG_REGISTER_SKIPPED,
-                       LN(call, (int64_t)ticked.skipped)),
+                    say(call, lacks_file ? MSG_REGISTER_FILES_SKIPPED : MSG_REGISTER_SKIPPED,
+                        ticked.skipped),
                     NULL);
     }
     return ticked;
@@ -57,7 +58,7 @@ static struct ticked begin(struct ledger_call *call, enum msg title, bool lacks_
 static void add_names(struct ledger_call *call, const struct ticked *ticked)
 {
     ledger_add(call, (struct outline_part){.kind = OUTLINE_HEADING,
-                                           .label = LT(call, MSG_REGISTER_TICKED),
+                                           .label = say(call, MSG_REGISTER_TICKED),
                                            .is_aside = true});
     for (size_t i = 0; i < ticked->n; i++) {
         pick_row(call, &ticked->all[i], PEOPLE_PERSON);
@@ -79,7 +80,7 @@ static const char *ask_steward(struct ledger_call *call)
     }
     return ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                                                     .name = "to",
-                                                    .label = LT(call, MSG_CARE_STEWARD),
+                                                    .label = say(call, MSG_CARE_STEWARD),
                                                     .stored = call->member->id,
                                                     .is_default = true,
                                                     .options = options,
@@ -100,8 +101,8 @@ static const char *ask_kinds(struct ledger_call *call, const struct care_plan *p
     return n == 0 ? ""
                   : ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_SEVERAL,
                                                              .name = "kinds",
-                                                             .label = LT(call, MSG_CARE_KINDS),
-                                                             .hint = LT(call, MSG_FILES_LATER),
+                                                             .label = say(call, MSG_CARE_KINDS),
+                                                             .hint = say(call, MSG_FILES_LATER),
                                                              .is_optional = true,
                                                              .options = options,
                                                              .options_len = n});
@@ -119,7 +120,7 @@ static void join_family(struct ledger_call *call, struct ledger_deed *first,
     if (care_family_is_wanted(call, one)) {
         struct ledger_field field = {
             .name = LP(call, "family_%d", (int)one->file.person.number),
-            .label = care_join(call, one->details->name, LT(call, MSG_FAMILY_PHONE_LABEL)),
+            .label = care_join(call, one->details->name, say(call, MSG_FAMILY_PHONE_LABEL)),
             .is_optional = true};
         ledger_deed_join(first, care_family_add_field(call, one, field));
     }
@@ -140,9 +141,9 @@ bool register_show_files(struct ledger_call *call)
     const char *steward = ask_steward(call), *kinds = ask_kinds(call, plan);
     for (size_t i = 0; i < ticked.n; i++) {
         const char *id = ticked.all[i].person->id;
-        struct ledger_deed *deed = ledger_deed(
-            call, OP_CARE_OPEN, json_pack("{ss}", "person", id), NULL, REGISTER_LIST "/filed",
-            LF(call, MSG_FILES_OPENED, LN(call, (int64_t)ticked.n)));
+        struct ledger_deed *deed =
+            ledger_deed(call, OP_CARE_OPEN, json_pack("{ss}", "person", id), NULL,
+                        REGISTER_LIST "/filed", say(call, MSG_FILES_OPENED, ticked.n));
         join_family(call, deed,
                     &(struct care_case){.file.person = *ticked.all[i].person,
                                         .details = ticked.all[i].details});
@@ -158,7 +159,7 @@ bool register_show_files(struct ledger_call *call)
         all = ledger_deed_join(all, deed);
     }
     add_names(call, &ticked);
-    ledger_submit(call, "people.open_files", LT(call, MSG_FILES_OPEN), all);
+    ledger_submit(call, "people.open_files", say(call, MSG_FILES_OPEN), all);
     return true;
 }
 
@@ -167,10 +168,10 @@ bool register_show_files(struct ledger_call *call)
 bool register_show_classes(struct ledger_call *call)
 {
     const struct ledger_option ways[] = {
-        {.id = "add", .label = LT(call, MSG_REGISTER_CLASS_ADD)},
-        {.id = "drop", .label = LT(call, MSG_REGISTER_CLASS_DROP)}};
+        {.id = "add", .label = say(call, MSG_REGISTER_CLASS_ADD)},
+        {.id = "drop", .label = say(call, MSG_REGISTER_CLASS_DROP)}};
     struct ledger_field field = {
-        .kind = LEDGER_FIELD_ONE, .name = "class", .label = LT(call, MSG_PEOPLE_CLASSES)};
+        .kind = LEDGER_FIELD_ONE, .name = "class", .label = say(call, MSG_PEOPLE_CLASSES)};
     struct ledger_deed *all = NULL;
     field.options = pick_class_options(call, &field.options_len);
     struct ticked ticked = begin(call, MSG_REGISTER_CLASSES, false);
@@ -182,7 +183,7 @@ bool register_show_classes(struct ledger_call *call)
     const char *way =
         ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                                                  .name = "way",
-                                                 .label = LT(call, MSG_REGISTER_CLASS_HOW),
+                                                 .label = say(call, MSG_REGISTER_CLASS_HOW),
                                                  .options = ways,
                                                  .options_len = sizeof ways / sizeof ways[0]});
     for (size_t i = 0; ledger_form_is_good(call) && i < ticked.n; i++) {
@@ -191,13 +192,13 @@ bool register_show_classes(struct ledger_call *call)
         if (!str_equal(details.classes, ticked.all[i].details->classes)) {
             all = ledger_deed_join(all, pick_save(call, register_make_body(ticked.all[i].person),
                                                   &details, REGISTER_LIST "/needs",
-                                                  LT(call, MSG_PEOPLE_SAVED)));
+                                                  say(call, MSG_PEOPLE_SAVED)));
         }
     }
     if (all == NULL && ledger_form_is_good(call)) {
-        ledger_field_error(call, "way", LT(call, MSG_REGISTER_CLASS_SAME));
+        ledger_field_error(call, "way", say(call, MSG_REGISTER_CLASS_SAME));
     }
     add_names(call, &ticked);
-    ledger_submit(call, "people.save", LT(call, MSG_PEOPLE_SAVE), all);
+    ledger_submit(call, "people.save", say(call, MSG_PEOPLE_SAVE), all);
     return true;
 }

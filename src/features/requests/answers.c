@@ -12,14 +12,13 @@
 #include "core/i18n/msg/forms.h"
 #include "core/i18n/msg/jobs.h"
 #include "core/i18n/msg/requests.h"
+#include "core/i18n/say.h"
 #include "core/store/internal.h"
 #include "core/store/records/filing.h"
 #include "core/store/records/query.h"
 #include "core/store/records/retired.h"
 #include "features/riders/amenity.h"
 #include "features/riders/content.h"
-
-#define SAY(reader, ...) text_fmt((reader)->arena, (reader)->lang, __VA_ARGS__)
 
 /* The value is a number, DATE, DATE.am, DATE.pm, OPTION or OPTION.DETAIL. */
 static const char *say_one(const struct answer_reader *reader, const struct field *field,
@@ -36,13 +35,13 @@ static const char *say_one(const struct answer_reader *reader, const struct fiel
         const char *day =
             text_day(reader->arena, reader->lang, instant_of_day(day_of_date(date), 0));
         enum msg half = str_equal(rest, ".am") ? MSG_JOB_PAGE_MORNING : MSG_JOB_PAGE_AFTERNOON;
-        return rest[0] == '\0' ? day : SAY(reader, half, day);
+        return rest[0] == '\0' ? day : say(reader, half, day);
     }
     const struct option *option = field_find_option(field, id);
     const char *name = option != NULL ? text_in(option->name, reader->lang) : "";
     for (size_t i = 0; option != NULL && rest[0] != '\0' && i < option->details_len; i++) {
         if (str_equal(option->details[i].id, rest + 1)) {
-            return SAY(reader, MSG_REQUESTS_PAIR, name,
+            return say(reader, MSG_REQUESTS_PAIR, name,
                        text_in(option->details[i].name, reader->lang));
         }
     }
@@ -91,7 +90,7 @@ static const char *name_place(const struct answer_reader *reader, const json_t *
     const struct road *other =
         landmark != NULL ? catalogue_find_road(reader->catalogue, landmark->crossing) : NULL;
     if (other != NULL) {
-        return SAY(reader, MSG_PLACE_CROSSING_OF, text_in(road->name, reader->lang),
+        return say(reader, MSG_PLACE_CROSSING_OF, text_in(road->name, reader->lang),
                    text_in(other->name, reader->lang));
     }
     return append(reader, road != NULL ? text_in(road->name, reader->lang) : "",
@@ -128,7 +127,7 @@ static const char *say_point(const struct answer_reader *reader, const char *id,
         const struct plan_point *point = plan_find_point(plan, id);
         if (point != NULL && strstr(shown, text_in(plan->name, LANG_EN)) != NULL &&
             (text_is_empty(point->name) || strstr(shown, text_in(point->name, LANG_EN)) != NULL)) {
-            return SAY(reader, MSG_PLACE_NEAR, text_in(plan->name, reader->lang),
+            return say(reader, MSG_PLACE_NEAR, text_in(plan->name, reader->lang),
                        answers_name_point(reader, plan->station, point));
         }
     }
@@ -144,11 +143,11 @@ static const char *say_door(const struct answer_reader *reader, const json_t *pl
     int64_t unit = row_int(place, "unit"), spoken_s = row_int(place, "note_s");
     *is_whole = text[0] != '\0' && (row_text(place, "landmark")[0] == '\0' ||
                                     !str_equal(text, name_place(reader, place, false)));
-    const char *const parts[] = {
-        text_word(reader->lang, "side", row_text(place, "side")),
-        unit > 0 ? SAY(reader, MSG_PLACE_UNIT_NAME, text_number(reader->arena, unit)) : "",
-        room[0] != '\0' ? SAY(reader, MSG_PLACE_ROOM_NAME, room) : "", row_text(place, "words"),
-        spoken_s > 0 ? SAY(reader, MSG_NOTE_KEPT, text_number(reader->arena, spoken_s)) : ""};
+    const char *const parts[] = {text_word(reader->lang, "side", row_text(place, "side")),
+                                 unit > 0 ? say(reader, MSG_PLACE_UNIT_NAME, unit) : "",
+                                 room[0] != '\0' ? say(reader, MSG_PLACE_ROOM_NAME, room) : "",
+                                 row_text(place, "words"),
+                                 spoken_s > 0 ? say(reader, MSG_NOTE_KEPT, spoken_s) : ""};
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
         text = append(reader, text, parts[i]);
     }

@@ -7,6 +7,7 @@
 #include "core/i18n/msg/jobs.h"
 #include "core/i18n/msg/requests.h"
 #include "core/i18n/msg/staff.h"
+#include "core/i18n/say.h"
 #include "core/pages/form.h"
 #include "core/staff/member.h"
 #include "features/requests/notes.h"
@@ -28,15 +29,15 @@ static bool show(struct ledger_call *call)
         return false;
     }
     number_show(ticket, number);
-    ledger_title(call, LT(call, MSG_REPLY_TITLE), LF(call, MSG_STAFF_SLIP_NUMBER, number));
+    ledger_title(call, say(call, MSG_REPLY_TITLE), say(call, MSG_STAFF_SLIP_NUMBER, number));
     ledger_form(call, MSG_REPLY_TITLE, LP(call, REPLY_PATH "%s", ticket));
     call->page.up = LP(call, LEDGER_TO_MATTER "%s", ticket);
     const char *words = ledger_field(
-        call, (struct ledger_field){LEDGER_FIELD_LINES, "note", LT(call, MSG_REPLY_WORDS),
-                                    .hint = LT(call, MSG_REQUESTS_REPLY_HINT)});
-    ledger_submit(call, "reply.send", LT(call, completes ? MSG_REPLY_COMPLETE : MSG_REPLY_TITLE),
+        call, (struct ledger_field){LEDGER_FIELD_LINES, "note", say(call, MSG_REPLY_WORDS),
+                                    .hint = say(call, MSG_REQUESTS_REPLY_HINT)});
+    ledger_submit(call, "reply.send", say(call, completes ? MSG_REPLY_COMPLETE : MSG_REPLY_TITLE),
                   ledger_deed(call, kind, json_pack("{ss ss}", "ticket", ticket, "note", words),
-                              NULL, call->page.up, LT(call, MSG_STAFF_SAID_REPLY)));
+                              NULL, call->page.up, say(call, MSG_STAFF_SAID_REPLY)));
     return true;
 }
 

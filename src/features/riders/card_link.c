@@ -6,6 +6,7 @@
 #include "core/i18n/msg/riders.h"
 #include "core/i18n/msg/staff.h"
 #include "core/i18n/msg/visits.h"
+#include "core/i18n/say.h"
 #include "core/pages/form.h"
 #include "core/staff/complaint.h"
 #include "core/staff/member.h"
@@ -79,17 +80,17 @@ static void ask_card(struct ledger_call *call, bool is_booking, char id[CARD_ID_
     struct code code;
     SCOPED_WIPE(code);
     const char *typed = ledger_field(
-        call, (struct ledger_field){LEDGER_FIELD_CODE, "card", LT(call, MSG_CARD_LINK_CODE),
-                                    .hint = LT(call, MSG_CARD_LINK_HINT)});
+        call, (struct ledger_field){LEDGER_FIELD_CODE, "card", say(call, MSG_CARD_LINK_CODE),
+                                    .hint = say(call, MSG_CARD_LINK_HINT)});
     if (code_parse(typed, &code) && code.kind == CODE_CARD) {
         card_id(&code, id);
         if (card_find(call->store, id, call->now) != CARD_IN_FORCE) {
-            ledger_field_error(call, "card", LT(call, MSG_CARDS_NOT_VALID));
+            ledger_field_error(call, "card", say(call, MSG_CARDS_NOT_VALID));
         } else if (is_booking && card_find_parts(call->store, id) == 0) {
-            ledger_field_error(call, "card", LT(call, MSG_CARD_LINK_PLAIN));
+            ledger_field_error(call, "card", say(call, MSG_CARD_LINK_PLAIN));
         }
     } else if (typed[0] != '\0') {
-        ledger_field_error(call, "card", LT(call, MSG_CARDS_BAD_CODE));
+        ledger_field_error(call, "card", say(call, MSG_CARDS_BAD_CODE));
     }
 }
 
@@ -103,7 +104,7 @@ static bool show(struct ledger_call *call)
         return false;
     }
     number_show(ticket, number);
-    ledger_title(call, LT(call, MSG_CARD_LINK_TITLE), LF(call, MSG_STAFF_SLIP_NUMBER, number));
+    ledger_title(call, say(call, MSG_CARD_LINK_TITLE), say(call, MSG_STAFF_SLIP_NUMBER, number));
     if (!rights.is_booking) {
         call->page.up = LP(call, LEDGER_TO_MATTER "%s", ticket);
     } else if (call->is_browser) {
@@ -113,23 +114,23 @@ static bool show(struct ledger_call *call)
     }
     if (call->keys == NULL || !card_link_is_offered(call->store, ticket)) {
         ledger_note(call, OUTLINE_CAUTION,
-                    LT(call, call->keys == NULL ? MSG_CARDS_OFFLINE : MSG_CARD_LINK_HIDDEN), NULL);
+                    say(call, call->keys == NULL ? MSG_CARDS_OFFLINE : MSG_CARD_LINK_HIDDEN), NULL);
         return true;
     }
     if (call->args[1][0] != '\0') {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                                .id = "card_link.leave",
-                                               .label = LT(call, MSG_NAV_BACK),
+                                               .label = say(call, MSG_NAV_BACK),
                                                .go = call->page.up});
         return true;
     }
     ledger_form(call, MSG_CARD_LINK_TITLE, NULL);
     ask_card(call, rights.is_booking, card);
-    ledger_submit(call, "card_link.save", LT(call, MSG_CARD_LINK_TITLE),
+    ledger_submit(call, "card_link.save", say(call, MSG_CARD_LINK_TITLE),
                   ledger_deed(call, OP_CARD_LINK, json_pack("{ss}", "card", card),
                               json_pack("{s{sb}}", CARD_LINKS, ticket, 1),
                               LP(call, CARD_LINK_PATH "%s/saved", ticket),
-                              LT(call, MSG_CARD_LINK_SAID)));
+                              say(call, MSG_CARD_LINK_SAID)));
     return true;
 }
 

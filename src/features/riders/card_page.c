@@ -8,6 +8,7 @@
 #include "core/i18n/msg/common.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/riders.h"
+#include "core/i18n/say.h"
 #include "core/i18n/titled_name.h"
 #include "core/pages/form.h"
 #include "core/staff/envelope.h"
@@ -29,17 +30,17 @@ static void ask_new_card(struct ledger_call *call, char id[CARD_ID_SIZE])
     const char *typed =
         ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_CODE,
                                                  .name = "card",
-                                                 .label = LT(call, MSG_CARDS_CODE),
-                                                 .hint = LT(call, MSG_CARDS_CODE_HINT),
+                                                 .label = say(call, MSG_CARDS_CODE),
+                                                 .hint = say(call, MSG_CARDS_CODE_HINT),
                                                  .is_optional = true,
                                                  .is_prompted = true});
     if (code_parse(typed, &code) && code.kind == CODE_CARD) {
         card_id(&code, id);
         if (card_find(call->store, id, call->now) != CARD_IN_FORCE) {
-            ledger_field_error(call, "card", LT(call, MSG_CARDS_NOT_VALID));
+            ledger_field_error(call, "card", say(call, MSG_CARDS_NOT_VALID));
         }
     } else if (typed[0] != '\0') {
-        ledger_field_error(call, "card", LT(call, MSG_CARDS_BAD_CODE));
+        ledger_field_error(call, "card", say(call, MSG_CARDS_BAD_CODE));
     }
 }
 
@@ -58,16 +59,17 @@ static void find_cards(struct ledger_call *call, const char *phone, struct holde
 static const char *ask_phone(struct ledger_call *call, const char *new_card, struct holder *holder)
 {
     char *phone = arena_alloc(call->arena, PHONE_SIZE);
-    const char *typed = ledger_field(
-        call, (struct ledger_field){
-                  .kind = LEDGER_FIELD_PHONE, .name = "phone", .label = LT(call, MSG_CARDS_PHONE)});
+    const char *typed =
+        ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_PHONE,
+                                                 .name = "phone",
+                                                 .label = say(call, MSG_CARDS_PHONE)});
     if (!phone_dial(typed, phone)) {
-        ledger_field_error(call, "phone", LT(call, MSG_INTAKE_BAD_PHONE));
+        ledger_field_error(call, "phone", say(call, MSG_INTAKE_BAD_PHONE));
         return "";
     }
     find_cards(call, phone, holder);
     if (new_card[0] != '\0' && !card_has_key(holder, new_card)) {
-        ledger_field_error(call, "phone", LT(call, MSG_CARDS_OTHER_NUMBER));
+        ledger_field_error(call, "phone", say(call, MSG_CARDS_OTHER_NUMBER));
     }
     return phone;
 }
@@ -145,15 +147,15 @@ static struct ledger_option describe(struct ledger_call *call, const char *card,
     const char *name = read_name(call, card);
     instant at = db_int(call->store->db, 0, "SELECT made_at FROM card WHERE id = ?1", "s", card);
     bool works = card_find(call->store, card, call->now) == CARD_IN_FORCE;
-    const char *label = LT(call, MSG_CARDS_ENDED);
+    const char *label = say(call, MSG_CARDS_ENDED);
     if (works) {
-        label = name[0] == '\0' ? LT(call, MSG_CARDS_UNNAMED) : LF(call, MSG_CARDS_NAMED, name);
+        label = name[0] == '\0' ? say(call, MSG_CARDS_UNNAMED) : say(call, MSG_CARDS_NAMED, name);
     }
     return (struct ledger_option){.id = card,
                                   .label = label,
                                   .line =
-                                      LF(call, line, text_date_year(call->arena, call->lang, at),
-                                         text_clock(call->arena, at))};
+                                      say(call, line, text_date_year(call->arena, call->lang, at),
+                                          text_clock(call->arena, at))};
 }
 
 /* Staff need not choose if the number's only old card has stopped, or has the new card's name.
@@ -197,7 +199,7 @@ static const char *ask_old_card(struct ledger_call *call, const struct holder *h
         options[n++] = describe(call, card, MSG_CARDS_MADE_ERASED);
     }
     if (n == 0 && !has_new) {
-        ledger_field_error(call, "phone", LT(call, MSG_REASON_NO_CARD));
+        ledger_field_error(call, "phone", say(call, MSG_REASON_NO_CARD));
         return "";
     }
     bool is_chosen = n == 0 || (n == 1 && is_obvious(call, holder, options, new_card));
@@ -207,18 +209,18 @@ static const char *ask_old_card(struct ledger_call *call, const struct holder *h
                                 : "";
         if (other[0] != '\0') {
             options[i].label =
-                LP(call, "%s · %s", LF(call, MSG_CARDS_NAMED, other), options[i].label);
+                LP(call, "%s · %s", say(call, MSG_CARDS_NAMED, other), options[i].label);
             is_chosen = false;
         }
     }
     if (n == 0) {
         options[n++] =
-            (struct ledger_option){.id = NO_OLD_CARD, .label = LT(call, MSG_CARDS_NO_OLD)};
+            (struct ledger_option){.id = NO_OLD_CARD, .label = say(call, MSG_CARDS_NO_OLD)};
     }
     return ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                                                     .name = "old",
-                                                    .label = LT(call, MSG_CARDS_OLD),
-                                                    .hint = LT(call, MSG_CARDS_OLD_HINT),
+                                                    .label = say(call, MSG_CARDS_OLD),
+                                                    .hint = say(call, MSG_CARDS_OLD_HINT),
                                                     .stored = is_chosen ? options[0].id : NULL,
                                                     .is_default = true,
                                                     .is_prompted = true,
@@ -234,7 +236,7 @@ static struct ledger_deed *make_deed(struct ledger_call *call, const char *old, 
     const char *then = call->is_browser ? CARD_CONFIRMATION_PATH : "";
     if (str_equal(old, NO_OLD_CARD)) {
         return ledger_deed(call, OP_CARD_CONFIRM, json_pack("{ss}", "card", card), NULL, then,
-                           LT(call, MSG_CARDS_CONFIRMED_ALONE));
+                           say(call, MSG_CARDS_CONFIRMED_ALONE));
     }
     json_auto_t *details =
         card_open_details(call->store, call->keys, card_find_links_op(call->store, old));
@@ -242,11 +244,11 @@ static struct ledger_deed *make_deed(struct ledger_call *call, const char *old, 
     if (card[0] != '\0') {
         return ledger_deed(call, OP_CARD_CONFIRM,
                            json_pack("{ss ss}", "card", card, "replaces", old), kept, then,
-                           LT(call, MSG_CARDS_CONFIRMED));
+                           say(call, MSG_CARDS_CONFIRMED));
     }
     json_object_set_new(kept, "phone", json_string(phone));
     struct ledger_deed *deed = ledger_deed(call, OP_CARD_STOP, json_pack("{ss}", "card", old), kept,
-                                           then, LT(call, MSG_CARDS_STOPPED));
+                                           then, say(call, MSG_CARDS_STOPPED));
     deed->erase_days = 0;
     return deed;
 }
@@ -256,8 +258,8 @@ static void show_form(struct ledger_call *call, bool is_stop)
     char card[CARD_ID_SIZE] = "";
     struct holder holder = {.n = 0};
     ledger_form(call, MSG_CARDS_TITLE, NULL);
-    ledger_note(call, OUTLINE_INFO, LT(call, MSG_CARDS_HOW),
-                LF(call, MSG_CARDS_HOW_LINE, LN(call, CARD_STOP_KEPT_DAYS)));
+    ledger_note(call, OUTLINE_INFO, say(call, MSG_CARDS_HOW),
+                say(call, MSG_CARDS_HOW_LINE, CARD_STOP_KEPT_DAYS));
     if (!is_stop) {
         ask_new_card(call, card);
     }
@@ -266,7 +268,7 @@ static void show_form(struct ledger_call *call, bool is_stop)
     const char *old = has_number ? ask_old_card(call, &holder, card) : "";
     enum msg label =
         is_stop || (has_number && card[0] == '\0') ? MSG_CARDS_STOP_GO : MSG_CARDS_CONFIRM;
-    ledger_submit(call, is_stop ? "card.stop" : "card.confirm", LT(call, label),
+    ledger_submit(call, is_stop ? "card.stop" : "card.confirm", say(call, label),
                   old[0] != '\0' ? make_deed(call, old, card, phone) : NULL);
 }
 
@@ -277,12 +279,12 @@ static bool show(struct ledger_call *call)
         return false;
     }
     call->page.up = call->is_browser ? call->page.up : "";
-    ledger_title(call, LT(call, MSG_CARDS_TITLE), LT(call, MSG_CARDS_LINE));
+    ledger_title(call, say(call, MSG_CARDS_TITLE), say(call, MSG_CARDS_LINE));
     if (call->is_browser && !is_stop) {
         ledger_tool(call, "cards.stop", "close", MSG_CARDS_STOP, STOP_PATH);
     }
     if (call->keys == NULL) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_CARDS_OFFLINE), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_CARDS_OFFLINE), NULL);
     } else {
         show_form(call, is_stop);
     }
@@ -295,8 +297,8 @@ static void add_way(struct ledger_call *call, const char *id, const char *icon, 
     ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                            .id = id,
                                            .icon = icon,
-                                           .label = LT(call, label),
-                                           .line = LT(call, line),
+                                           .label = say(call, label),
+                                           .line = say(call, line),
                                            .go = go});
 }
 

@@ -10,6 +10,7 @@
 #include "core/domain/request_sql.h"
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/messages.h"
+#include "core/i18n/say.h"
 #include "core/i18n/text.h"
 #include "core/store/database/colleagues.h"
 #include "core/store/internal.h"
@@ -32,8 +33,6 @@ struct finder {
     const struct named_text *texts; /* that may name somebody who is asked for */
     const struct mention *first, **end;
 };
-
-#define SAY(finder, ...) text_fmt((finder)->search->arena, (finder)->search->lang, __VA_ARGS__)
 
 static bool is_asked_for(const struct finder *finder, const char *station)
 {
@@ -104,7 +103,7 @@ static void compare_phone(struct finder *finder, const char *of_station, const c
     const char *const phones[] = {station->phone, station->night_phone, station->text_phone};
     for (size_t i = 0; i < sizeof phones / sizeof phones[0]; i++) {
         if (phone_dial(phones[i], ours) && str_equal(ours, hers)) {
-            add(finder, MENTION_PHONE, is_stale, SAY(finder, MSG_MENTION_PHONE, hers),
+            add(finder, MENTION_PHONE, is_stale, say(finder->search, MSG_MENTION_PHONE, hers),
                 editor_path(finder, CONTENT_STATION, station->id, station->id));
         }
     }
@@ -148,7 +147,7 @@ static void find_duties(struct finder *finder)
             continue;
         }
         add(finder, MENTION_DUTY, has_left(finder, duty->station),
-            SAY(finder, MSG_MENTION_DUTY, text_in(duty->name, search->lang),
+            say(finder->search, MSG_MENTION_DUTY, text_in(duty->name, search->lang),
                 say_shift(search, duty)),
             editor_path(finder, CONTENT_DUTY, duty->id, duty->station));
         if (!duty->follows_phone) {
@@ -167,7 +166,7 @@ static void find_hotlines(struct finder *finder, const struct emergency *emergen
             struct text name = response->phones[i].written_name;
             if (departed_is_in_text(&finder->staff, finder->member, emergency->station, name.zh)) {
                 add(finder, MENTION_HOTLINE, has_left(finder, emergency->station),
-                    SAY(finder, MSG_MENTION_HOTLINE, text_in(response->name, lang),
+                    say(finder->search, MSG_MENTION_HOTLINE, text_in(response->name, lang),
                         text_in(name, lang)),
                     editor_path(finder, CONTENT_EMERGENCY, emergency->id, emergency->station));
             }
@@ -202,12 +201,13 @@ static void find_grid(struct finder *finder, const struct grid *grid)
         (is_named || is_alone) && departed_has_left_grid(&finder->staff, finder->member, grid);
     if (is_named) {
         add(finder, MENTION_GRID, is_stale,
-            SAY(finder, MSG_MENTION_GRID, name, text_in(grid->written.steward, search->lang)),
+            say(finder->search, MSG_MENTION_GRID, name,
+                text_in(grid->written.steward, search->lang)),
             editor_path(finder, CONTENT_GRID, grid->id, grid->station));
         compare_phone(finder, grid->station, grid->written.phone, is_stale);
     }
     if (is_alone) {
-        add(finder, MENTION_OFFICER, is_stale, SAY(finder, MSG_MENTION_OFFICER, name),
+        add(finder, MENTION_OFFICER, is_stale, say(finder->search, MSG_MENTION_OFFICER, name),
             arena_printf(search->arena, "/admin?station=%s#colleagues", grid->station));
     }
 }
@@ -220,7 +220,7 @@ static void find_requests(struct finder *finder)
                "s", finder->member->id);
     if (open > 0) {
         add(finder, MENTION_REQUESTS, false,
-            SAY(finder, MSG_MENTION_REQUESTS, text_number(search->arena, open)),
+            say(finder->search, MSG_MENTION_REQUESTS, text_number(search->arena, open)),
             arena_printf(search->arena, "/requests?who=%s", finder->member->id));
     }
 }
@@ -264,7 +264,7 @@ static void find_posts(struct finder *finder, const char *station)
         add(finder, MENTION_POST,
             grid != NULL ? departed_has_left_grid(&finder->staff, finder->member, grid)
                          : has_left(finder, station),
-            SAY(finder, MSG_MENTION_POST, name_post(finder, station, query_text(query, 1))),
+            say(finder->search, MSG_MENTION_POST, name_post(finder, station, query_text(query, 1))),
             card_path(finder, query_text(query, 0), station));
     }
 }
@@ -299,7 +299,7 @@ static void find_files(struct finder *finder, const char *station)
         for (int is_stale = 1; is_stale >= 0; is_stale--) {
             if (n[is_stale] > 0) {
                 add(finder, MENTION_FILES, is_stale,
-                    SAY(finder, MSG_MENTION_FILES, text_number(search->arena, n[is_stale])),
+                    say(finder->search, MSG_MENTION_FILES, text_number(search->arena, n[is_stale])),
                     review_path(finder, station));
             }
         }
@@ -326,7 +326,8 @@ static void find_rights(struct finder *finder, const char *station)
             finder->member->role == MEMBER_OFFICER && member_has_grid(finder->member, grid->id) &&
             catalogue_is_for(finder->member->station, station)) {
             add(finder, MENTION_RIGHTS, true,
-                SAY(finder, MSG_MENTION_RIGHTS, name_post(finder, station, query_text(query, 1)),
+                say(finder->search, MSG_MENTION_RIGHTS,
+                    name_post(finder, station, query_text(query, 1)),
                     text_in(grid->name, search->lang)),
                 arena_printf(search->arena, "/admin/staff/%s", finder->member->id));
         }
@@ -354,7 +355,7 @@ static void find_charge(struct finder *finder, const struct warden_link *link, c
     warden_find_kept(search->store, &here, &charge);
     if (charge.estate != NULL || charge.elders_len > 0) {
         add(finder, MENTION_WARDEN, is_stale,
-            SAY(finder, MSG_MENTION_WARDEN,
+            say(finder->search, MSG_MENTION_WARDEN,
                 charge.estate != NULL ? name_building(finder, charge.estate->id, charge.building)
                                       : text_get(search->lang, MSG_WARDEN_ADMIN_NO_BUILDING),
                 text_number(search->arena, (int64_t)charge.elders_len)),
@@ -367,12 +368,12 @@ static void find_card(struct finder *finder, const struct warden_link *link, con
     const struct mention_search *search = finder->search;
     bool is_in_post = warden_is_in_post(link, station);
     add(finder, MENTION_POST, !is_in_post,
-        SAY(finder, MSG_MENTION_POST, name_post(finder, station, link->card_post)),
+        say(finder->search, MSG_MENTION_POST, name_post(finder, station, link->card_post)),
         card_path(finder, link->card, station));
     if (is_in_post && link->estate[0] != '\0' && link->card_estate[0] != '\0' &&
         (!str_equal(link->estate, link->card_estate) || link->building != link->card_building)) {
         add(finder, MENTION_BUILDING, true,
-            SAY(finder, MSG_MENTION_BUILDING,
+            say(finder->search, MSG_MENTION_BUILDING,
                 name_building(finder, link->card_estate, link->card_building),
                 name_building(finder, link->estate, link->building)),
             arena_printf(search->arena, "/admin/warden/%s", link->account.id));
@@ -433,7 +434,7 @@ static void find_texts(struct finder *finder)
             departed_is_in_text(&finder->staff, finder->member, station, text->body)) {
             const char *word = text_word(search->lang, "file_kind", text->kind);
             add(finder, MENTION_TEXT, has_left(finder, station),
-                SAY(finder, MSG_MENTION_TEXT, word != NULL ? word : text->kind,
+                say(finder->search, MSG_MENTION_TEXT, word != NULL ? word : text->kind,
                     name_object(object, search->lang)),
                 editor_path(finder, (enum content_kind)kind, id, station));
         }

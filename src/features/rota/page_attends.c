@@ -4,6 +4,7 @@
 #include "core/i18n/msg/tables.h"
 #include "core/i18n/msg/teams.h"
 #include "core/i18n/opening_words.h"
+#include "core/i18n/say.h"
 #include "core/pages/form.h"
 #include "features/publishing/page_edit.h"
 #include "features/rota/pages.h"
@@ -11,11 +12,11 @@
 const char *rota_ask_place(struct ledger_call *call, struct ledger_field field, bool may_stay_away)
 {
     const struct ledger_option options[] = {
-        {rota_name_attends(DUTY_AT_STATION), LT(call, MSG_KEY_WORD_ATTENDS_AT_STATION),
-         LT(call, MSG_ROTA_AT_STATION_LINE), false},
-        {rota_name_attends(DUTY_BY_PHONE), LT(call, MSG_KEY_WORD_ATTENDS_BY_PHONE),
-         LT(call, MSG_ROTA_BY_PHONE_LINE), false},
-        {"away", LT(call, MSG_ROTA_AWAY), LT(call, MSG_ROTA_AWAY_LINE), false}};
+        {rota_name_attends(DUTY_AT_STATION), say(call, MSG_KEY_WORD_ATTENDS_AT_STATION),
+         say(call, MSG_ROTA_AT_STATION_LINE), false},
+        {rota_name_attends(DUTY_BY_PHONE), say(call, MSG_KEY_WORD_ATTENDS_BY_PHONE),
+         say(call, MSG_ROTA_BY_PHONE_LINE), false},
+        {"away", say(call, MSG_ROTA_AWAY), say(call, MSG_ROTA_AWAY_LINE), false}};
     field.kind = LEDGER_FIELD_ONE;
     field.is_default = true;
     field.width = 4;
@@ -40,8 +41,8 @@ void rota_remind_attends(struct ledger_call *call)
             ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                    .id = "rota.attends",
                                                    .icon = "phone",
-                                                   .label = LT(call, MSG_ROTA_ATTENDS),
-                                                   .line = LT(call, MSG_ROTA_ATTENDS_LINE),
+                                                   .label = say(call, MSG_ROTA_ATTENDS),
+                                                   .line = say(call, MSG_ROTA_ATTENDS_LINE),
                                                    .go = "rota/attends"});
             return;
         }
@@ -73,7 +74,7 @@ bool rota_show_attends(struct ledger_call *call)
     struct page_edit edit = page_edit_begin(call);
     int asked = 0;
     ledger_form(call, MSG_ROTA_TITLE, "rota/attends");
-    ledger_title(call, LT(call, MSG_ROTA_ATTENDS), LT(call, MSG_ROTA_ATTENDS_LINE));
+    ledger_title(call, say(call, MSG_ROTA_ATTENDS), say(call, MSG_ROTA_ATTENDS_LINE));
     for (size_t i = 0; i < call->catalogue->duties_len && asked < ASKED_MAX; i++) {
         const struct duty *duty = &call->catalogue->duties[i];
         if (!is_open_question(call, duty)) {
@@ -88,7 +89,7 @@ bool rota_show_attends(struct ledger_call *call)
         asked++;
     }
     ledger_submit(
-        call, "rota.save", LT(call, MSG_FIELDS_SAVE),
-        page_edit_publish(call, page_edit_end(&edit), "rota", LT(call, MSG_ROTA_ATTENDS_SAID)));
+        call, "rota.save", say(call, MSG_FIELDS_SAVE),
+        page_edit_publish(call, page_edit_end(&edit), "rota", say(call, MSG_ROTA_ATTENDS_SAID)));
     return asked > 0;
 }

@@ -4,6 +4,7 @@
 #include "core/content/catalogue/presence.h"
 #include "core/i18n/msg/tables.h"
 #include "core/i18n/msg/teams.h"
+#include "core/i18n/say.h"
 #include "features/publishing/page_edit.h"
 #include "features/rota/pages.h"
 
@@ -70,8 +71,8 @@ void rota_remind_copies(struct ledger_call *call, bool is_only_if_misleading)
             ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                    .id = "rota.copies",
                                                    .icon = "clock",
-                                                   .label = LT(call, MSG_ROTA_COPIES),
-                                                   .line = LT(call, MSG_ROTA_COPIES_LINE),
+                                                   .label = say(call, MSG_ROTA_COPIES),
+                                                   .line = say(call, MSG_ROTA_COPIES_LINE),
                                                    .go = "rota/copies"});
             return;
         }
@@ -99,9 +100,9 @@ static const char *say_copied(struct ledger_call *call, const struct duty *duty,
                               struct copied copied)
 {
     if (!copied.has_phone) {
-        return LT(call, MSG_ROTA_COPIED_HOURS);
+        return say(call, MSG_ROTA_COPIED_HOURS);
     }
-    return LF(call, copied.has_hours ? MSG_ROTA_COPIED_BOTH : MSG_ROTA_COPIED_PHONE, duty->phone);
+    return say(call, copied.has_hours ? MSG_ROTA_COPIED_BOTH : MSG_ROTA_COPIED_PHONE, duty->phone);
 }
 
 bool rota_show_copies(struct ledger_call *call)
@@ -123,12 +124,12 @@ bool rota_show_copies(struct ledger_call *call)
         }
     }
     ledger_form(call, MSG_ROTA_TITLE, "rota/copies");
-    ledger_title(call, LT(call, MSG_ROTA_COPIES), LT(call, MSG_ROTA_COPIES_LINE));
+    ledger_title(call, say(call, MSG_ROTA_COPIES), say(call, MSG_ROTA_COPIES_LINE));
     const char *ticked =
         ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_SEVERAL,
                                                  .name = "follow",
-                                                 .label = LT(call, MSG_ROTA_COPIES_WHICH),
-                                                 .hint = LT(call, MSG_ROTA_COPIES_HINT),
+                                                 .label = say(call, MSG_ROTA_COPIES_WHICH),
+                                                 .hint = say(call, MSG_ROTA_COPIES_HINT),
                                                  .stored = all,
                                                  .is_default = true,
                                                  .width = 4,
@@ -141,7 +142,7 @@ bool rota_show_copies(struct ledger_call *call)
         }
     }
     ledger_submit(
-        call, "rota.save", LT(call, MSG_FIELDS_SAVE),
-        page_edit_publish(call, page_edit_end(&edit), "rota", LT(call, MSG_ROTA_ATTENDS_SAID)));
+        call, "rota.save", say(call, MSG_FIELDS_SAVE),
+        page_edit_publish(call, page_edit_end(&edit), "rota", say(call, MSG_ROTA_ATTENDS_SAID)));
     return n > 0;
 }

@@ -2,6 +2,7 @@
 #include "base/hash.h"
 #include "core/content/catalogue/presence.h"
 #include "core/i18n/msg/teams.h"
+#include "core/i18n/say.h"
 #include "features/publishing/page_edit.h"
 #include "features/rota/pages.h"
 
@@ -25,8 +26,8 @@ const char *rota_name_step(struct ledger_call *call, const struct duty *duty)
 const char *rota_say_hours(struct ledger_call *call, int32_t starts_s, int32_t ends_s)
 {
     instant from = instant_of_day(1, starts_s), until = instant_of_day(1, ends_s);
-    return ends_s > DAY_S ? LF(call, MSG_ROTA_OVERNIGHT, text_clock(call->arena, from),
-                               text_clock(call->arena, until))
+    return ends_s > DAY_S ? say(call, MSG_ROTA_OVERNIGHT, text_clock(call->arena, from),
+                                text_clock(call->arena, until))
                           : text_span(call->arena, from, until);
 }
 

@@ -5,6 +5,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/say.h"
 
 #include "core/i18n/msg/teams.h"
 #include "core/pages/form.h"
@@ -60,8 +61,7 @@ static void add(struct ledger_call *call, struct candidates *all, const struct w
     all->options[all->n++] = (struct ledger_option){
         .id = id,
         .label = text_in(person.name, call->lang),
-        .line =
-            has(cell, &person) ? LT(call, MSG_ROTA_HAS_IT) : LF(call, workload, LN(call, shifts)),
+        .line = has(cell, &person) ? say(call, MSG_ROTA_HAS_IT) : say(call, workload, shifts),
         .is_disabled = has(cell, &person) &&
                        (all->replaced == NULL || !rota_is_person_of(all->replaced, &person))};
 }
@@ -105,8 +105,8 @@ static bool ask_person(struct ledger_call *call, const struct week *week,
     struct candidates all = list_candidates(call, week, cell, change->replaced);
     const char *id = ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                                                               .name = "who",
-                                                              .label = LT(call, MSG_ROTA_WHO),
-                                                              .hint = LT(call, MSG_ROTA_WHO_HINT),
+                                                              .label = say(call, MSG_ROTA_WHO),
+                                                              .hint = say(call, MSG_ROTA_WHO_HINT),
                                                               .width = 4,
                                                               .options = all.options,
                                                               .options_len = all.n});
@@ -122,19 +122,20 @@ static bool ask_person(struct ledger_call *call, const struct week *week,
 static enum rota_scope ask_scope(struct ledger_call *call, const struct week_cell *cell,
                                  const struct duty *replaced)
 {
-    struct ledger_option options[ROTA_ALL + 1] = {{.id = "once", .label = LT(call, MSG_ROTA_ONCE)}};
+    struct ledger_option options[ROTA_ALL + 1] = {
+        {.id = "once", .label = say(call, MSG_ROTA_ONCE)}};
     size_t n = 1;
     if (!week_is_dated(call->catalogue, call->station, cell->day) &&
         !week_is_holiday(call->catalogue, cell->day)) {
         options[n++] = (struct ledger_option){
             .id = "weekly",
             .label =
-                LF(call, MSG_ROTA_WEEKLY, text_weekday(call->lang, instant_of_day(cell->day, 0))),
-            .line = LT(call, MSG_ROTA_WEEKLY_LINE)};
+                say(call, MSG_ROTA_WEEKLY, text_weekday(call->lang, instant_of_day(cell->day, 0))),
+            .line = say(call, MSG_ROTA_WEEKLY_LINE)};
     }
     if (replaced != NULL && cell->state != WEEK_HOLIDAY && cell->state != WEEK_CLOSED) {
         options[n++] = (struct ledger_option){
-            .id = "all", .label = LF(call, MSG_ROTA_ALL, text_in(replaced->name, call->lang))};
+            .id = "all", .label = say(call, MSG_ROTA_ALL, text_in(replaced->name, call->lang))};
     }
     if (n == 1) {
         return ROTA_ONCE;
@@ -143,7 +144,7 @@ static enum rota_scope ask_scope(struct ledger_call *call, const struct week_cel
         call,
         (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                               .name = "scope",
-                              .label = LT(call, MSG_ROTA_SCOPE),
+                              .label = say(call, MSG_ROTA_SCOPE),
                               .stored = replaced != NULL && replaced->is_vacant ? "all" : "once",
                               .is_default = true,
                               .refreshes = replaced != NULL,
@@ -169,8 +170,8 @@ static const struct duty *choose_duty(struct ledger_call *call, const struct wee
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_TAB,
                              .id = LP(call, "instead.%zu", i + 1),
-                             .label = LF(call, MSG_ROTA_INSTEAD,
-                                         text_in(cell->duties[i]->name, call->lang)),
+                             .label = say(call, MSG_ROTA_INSTEAD,
+                                          text_in(cell->duties[i]->name, call->lang)),
                              .state = cell->duties[i] == chosen ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
                              .go = LP(call, "%s/%s", path, rota_name_step(call, cell->duties[i])),
                              .opens_here = true});
@@ -195,11 +196,11 @@ static struct ledger_deed *publish(struct ledger_call *call, const struct rota_c
     const char *phone = choose_phone(&change->shift, station);
     json_t *edits = rota_edit(call, change);
     if (json_array_size(edits) == 0) {
-        ledger_field_error(call, "who", LT(call, MSG_ROTA_HAS_IT));
+        ledger_field_error(call, "who", say(call, MSG_ROTA_HAS_IT));
     }
     return rota_publish(call, edits, change->day,
-                        phone[0] != '\0' ? LF(call, MSG_ROTA_SAID, name, phone)
-                                         : LF(call, MSG_ROTA_SAID_NO_PHONE, name));
+                        phone[0] != '\0' ? say(call, MSG_ROTA_SAID, name, phone)
+                                         : say(call, MSG_ROTA_SAID_NO_PHONE, name));
 }
 
 bool rota_show_shift(struct ledger_call *call, const struct week *week,
@@ -214,23 +215,23 @@ bool rota_show_shift(struct ledger_call *call, const struct week *week,
     ledger_form(call, MSG_ROTA_TITLE, LP(call, "%s/%s", path, call->args[2]));
     ledger_title(call,
                  replaced != NULL && cell->state != WEEK_HOLIDAY && cell->state != WEEK_CLOSED
-                     ? LF(call, MSG_ROTA_REPLACE, text_in(replaced->name, call->lang))
-                     : LT(call, MSG_ROTA_TAKE),
+                     ? say(call, MSG_ROTA_REPLACE, text_in(replaced->name, call->lang))
+                     : say(call, MSG_ROTA_TAKE),
                  LP(call, "%s %s", text_day(call->arena, call->lang, instant_of_day(cell->day, 0)),
                     rota_say_cell(call, cell, replaced)));
     if (cell->state == WEEK_HOLIDAY) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_ROTA_HOLIDAY), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_ROTA_HOLIDAY), NULL);
     }
     bool is_chosen = ask_person(call, week, cell, &change);
     change.scope = ask_scope(call, cell, replaced);
     rota_ask_shift(call, cell, &change);
-    ledger_submit(call, "rota.save", LT(call, MSG_ROTA_SAVE),
+    ledger_submit(call, "rota.save", say(call, MSG_ROTA_SAVE),
                   is_chosen && ledger_form_is_good(call) ? publish(call, &change) : NULL);
     if (week_is_dated(call->catalogue, call->station, cell->day)) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_TOOL,
                                                .id = "rota.usual",
                                                .icon = "undo",
-                                               .label = LT(call, MSG_ROTA_USUAL),
+                                               .label = say(call, MSG_ROTA_USUAL),
                                                .go = LP(call, "%s/usual", call->page.up),
                                                .opens_here = true});
     }

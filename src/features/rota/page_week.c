@@ -9,6 +9,7 @@
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/neighbours.h"
 #include "core/i18n/msg/teams.h"
+#include "core/i18n/say.h"
 #include "core/parse/spans.h"
 #include "core/store/mechanism.h"
 #include "features/closures/calendar.h"
@@ -79,11 +80,11 @@ static struct outline_part describe_manned(struct ledger_call *call, const struc
     const char *hours = rota_say_cell(call, &cell, duties[0]);
     struct outline_part part = {.kind = OUTLINE_CELL, .label = say_names(call, &cell)};
     if (duties[0]->attends == DUTY_BY_PHONE) {
-        part.line = LT(call, MSG_KEY_WORD_ATTENDS_BY_PHONE);
+        part.line = say(call, MSG_KEY_WORD_ATTENDS_BY_PHONE);
     } else if (!str_equal(hours, rota_say_hours(call, row->starts_s, row->ends_s))) {
         part.line = hours;
     } else if (instant_of_day(cell.day, cell.starts_s) <= call->now) {
-        part.line = LT(call, MSG_ROTA_NOW);
+        part.line = say(call, MSG_ROTA_NOW);
     }
     return part;
 }
@@ -99,48 +100,48 @@ static struct outline_part describe(struct ledger_call *call, const struct week_
     switch (cell->state) {
     case WEEK_OVER:
         part.label = say_past_names(call, *cell);
-        part.line = part.label[0] != '\0' ? LT(call, MSG_ROTA_OVER) : NULL;
-        part.label = part.label[0] != '\0' ? part.label : LT(call, MSG_ROTA_OVER);
+        part.line = part.label[0] != '\0' ? say(call, MSG_ROTA_OVER) : NULL;
+        part.label = part.label[0] != '\0' ? part.label : say(call, MSG_ROTA_OVER);
         break;
     case WEEK_MANNED:
         return describe_manned(call, row, *cell);
     case WEEK_CLOSED:
-        part.label = LT(call, closure != NULL && closure->closure->is_shut ? MSG_HOURS_SHUT
-                                                                           : MSG_ROTA_NOBODY);
-        part.line = may_change(call) ? LT(call, MSG_ROTA_FILL) : NULL;
+        part.label = say(call, closure != NULL && closure->closure->is_shut ? MSG_HOURS_SHUT
+                                                                            : MSG_ROTA_NOBODY);
+        part.line = may_change(call) ? say(call, MSG_ROTA_FILL) : NULL;
         break;
     case WEEK_LEFT:
         part.mark = OUTLINE_RED;
         part.line = cell->n == 1
-                        ? LT(call, MSG_ROTA_LEFT)
-                        : LF(call, MSG_ROTA_ONE_LEFT, text_in(cell->duties[0]->name, call->lang));
+                        ? say(call, MSG_ROTA_LEFT)
+                        : say(call, MSG_ROTA_ONE_LEFT, text_in(cell->duties[0]->name, call->lang));
         break;
     case WEEK_HOLIDAY:
     case WEEK_GAP:
         part.mark = OUTLINE_YELLOW;
-        part.label = LT(call, MSG_ROTA_NOBODY);
+        part.label = say(call, MSG_ROTA_NOBODY);
         if (cell->state == WEEK_HOLIDAY) {
-            part.line = LT(call, MSG_ROTA_HOLIDAY_CELL);
+            part.line = say(call, MSG_ROTA_HOLIDAY_CELL);
         } else if (may_change(call)) {
-            part.line = LT(call, MSG_ROTA_FILL);
+            part.line = say(call, MSG_ROTA_FILL);
         }
         break;
     case WEEK_DESK: {
         struct opening_day staffed = week_find_staffed(call->catalogue, station, row, cell->day);
-        part.label = LT(call, MSG_ROTA_DESK);
+        part.label = say(call, MSG_ROTA_DESK);
         if (station->week != NULL || closure != NULL) {
             part.line = spans_write(call->arena, &staffed, "–");
         }
         break;
     }
     case WEEK_UNSTAFFED:
-        part.label = LT(call, MSG_HOURS_NO_SHIFT);
+        part.label = say(call, MSG_HOURS_NO_SHIFT);
         break;
     case WEEK_NIGHT:
-        part.label = LT(call, MSG_ROTA_NIGHT_PHONE);
+        part.label = say(call, MSG_ROTA_NIGHT_PHONE);
         break;
     case WEEK_OTHER:
-        part.label = LT(call, MSG_ROTA_OTHER);
+        part.label = say(call, MSG_ROTA_OTHER);
         break;
     }
     return part;
@@ -169,14 +170,14 @@ static struct opening_day find_hours(const struct ledger_call *call, const struc
  * rota, a day's cell links to the page for closing the station on that day. */
 static void put_door(struct ledger_call *call, const struct station *station, day_number monday)
 {
-    ledger_add(call,
-               (struct outline_part){.kind = OUTLINE_CELL, .label = LT(call, MSG_HOURS_WHEN_OPEN)});
+    ledger_add(
+        call, (struct outline_part){.kind = OUTLINE_CELL, .label = say(call, MSG_HOURS_WHEN_OPEN)});
     for (int i = 0; i < WEEK_DAYS; i++) {
         instant from = instant_of_day(monday + i, 0), until = from + DAY_S;
         struct outline_part part = {.kind = OUTLINE_CELL,
                                     .column = i + 1,
                                     .id = LP(call, "over.%d.door", i + 1),
-                                    .label = LT(call, MSG_ROTA_OVER)};
+                                    .label = say(call, MSG_ROTA_OVER)};
         if (until > call->now) {
             const struct notice *closure = station_find_closure(station, from, until);
             /* A station without weekly opening hours shows the staffed hours instead. */
@@ -186,7 +187,7 @@ static void put_door(struct ledger_call *call, const struct station *station, da
             if (hours.n > 0) {
                 part.label = spans_write(call->arena, &hours, "–");
             } else {
-                part.label = LT(call, station->week != NULL ? MSG_HOURS_SHUT : MSG_HOURS_NO_SHIFT);
+                part.label = say(call, station->week != NULL ? MSG_HOURS_SHUT : MSG_HOURS_NO_SHIFT);
             }
             part.line = closure != NULL ? text_in(closure->title, call->lang) : NULL;
             part.mark = closure != NULL ? OUTLINE_YELLOW : part.mark;
@@ -204,7 +205,7 @@ static void put_table(struct ledger_call *call, const struct station *station,
     bool may = may_change(call);
     ledger_add(call, (struct outline_part){.kind = OUTLINE_CELL,
                                            .id = "rota.week",
-                                           .label = LT(call, MSG_ROTA_SHIFT)});
+                                           .label = say(call, MSG_ROTA_SHIFT)});
     for (int i = 0; i < WEEK_DAYS; i++) {
         instant midnight = instant_of_day(week->monday + i, 0);
         bool is_today = week->monday + i == day_of_instant(call->now);
@@ -212,7 +213,7 @@ static void put_table(struct ledger_call *call, const struct station *station,
                    (struct outline_part){.kind = OUTLINE_CELL,
                                          .column = i + 1,
                                          .id = is_today ? "rota.today" : NULL,
-                                         .label = is_today ? LT(call, MSG_CARE_TAB_TODAY)
+                                         .label = is_today ? say(call, MSG_CARE_TAB_TODAY)
                                                            : text_weekday(call->lang, midnight),
                                          .line = text_date(call->arena, call->lang, midnight)});
     }
@@ -286,7 +287,7 @@ static void print_days(struct ledger_call *call, const struct station *station,
             (void)ledger_print(call, say_day(call, week->monday + i), text + 1);
         }
     }
-    call->page.paper.title = LT(call, MSG_ROTA_TITLE);
+    call->page.paper.title = say(call, MSG_ROTA_TITLE);
     call->page.paper.remark = call->page.outline.line;
 }
 
@@ -303,17 +304,17 @@ static void put_verdict(struct ledger_call *call, const struct station *station,
                         const struct week *week)
 {
     int64_t left = count(week, WEEK_LEFT), gaps = count(week, WEEK_GAP) + count(week, WEEK_HOLIDAY);
-    const char *empty = gaps > 0 ? LF(call, MSG_ROTA_GAPS, LN(call, gaps)) : NULL;
+    const char *empty = gaps > 0 ? say(call, MSG_ROTA_GAPS, gaps) : NULL;
     if (left > 0) {
-        ledger_note(call, OUTLINE_WRONG, LF(call, MSG_ROTA_LEFT_N, LN(call, left)), empty);
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_ROTA_LEFT_N, left), empty);
     } else if (gaps > 0) {
         ledger_note(call, OUTLINE_CAUTION, empty,
                     station->night_phone[0] != '\0'
-                        ? LF(call, MSG_ROTA_GAPS_NIGHT, station->night_phone)
-                        : LT(call, MSG_ROTA_GAPS_NO_NIGHT));
+                        ? say(call, MSG_ROTA_GAPS_NIGHT, station->night_phone)
+                        : say(call, MSG_ROTA_GAPS_NO_NIGHT));
     }
     if (call->keys == NULL) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_ROTA_OFFLINE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_ROTA_OFFLINE), NULL);
     }
 }
 
@@ -355,16 +356,16 @@ static void put_tools(struct ledger_call *call, day_number monday)
 
 static const char *say_title(const struct ledger_call *call)
 {
-    return LT(call, call->is_browser ? MSG_HOURS_TITLE : MSG_ROTA_TITLE);
+    return say(call, call->is_browser ? MSG_HOURS_TITLE : MSG_ROTA_TITLE);
 }
 
 static void show_week(struct ledger_call *call, const struct station *station,
                       const struct week *week)
 {
     ledger_title(call, say_title(call),
-                 LF(call, MSG_VOLUNTEER_SPAN,
-                    text_date(call->arena, call->lang, instant_of_day(week->monday, 0)),
-                    text_date(call->arena, call->lang, instant_of_day(week->monday + SUNDAY, 0))));
+                 say(call, MSG_VOLUNTEER_SPAN,
+                     text_date(call->arena, call->lang, instant_of_day(week->monday, 0)),
+                     text_date(call->arena, call->lang, instant_of_day(week->monday + SUNDAY, 0))));
     call->page.up = "";
     put_verdict(call, station, week);
     rota_remind_attends(call);
@@ -382,28 +383,28 @@ static void show_week(struct ledger_call *call, const struct station *station,
 static bool show_repeat(struct ledger_call *call, day_number monday)
 {
     const char *days = say_repeated(call, monday);
-    ledger_title(call, LT(call, MSG_ROTA_REPEAT), NULL);
-    ledger_note(call, OUTLINE_INFO, LF(call, MSG_ROTA_REPEAT_DAYS, days),
-                LT(call, MSG_ROTA_REPEAT_LINE));
+    ledger_title(call, say(call, MSG_ROTA_REPEAT), NULL);
+    ledger_note(call, OUTLINE_INFO, say(call, MSG_ROTA_REPEAT_DAYS, days),
+                say(call, MSG_ROTA_REPEAT_LINE));
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_MAIN,
                          .id = "rota.save",
-                         .label = LT(call, MSG_ROTA_REPEAT),
+                         .label = say(call, MSG_ROTA_REPEAT),
                          .deed = rota_publish(call, rota_edit_repeat(call, monday),
-                                              monday + WEEK_DAYS, LT(call, MSG_ROTA_CHANGED))});
+                                              monday + WEEK_DAYS, say(call, MSG_ROTA_CHANGED))});
     return days[0] != '\0';
 }
 
 static bool show_usual(struct ledger_call *call, day_number day)
 {
-    ledger_title(call, LT(call, MSG_ROTA_USUAL), say_day(call, day));
-    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_ROTA_USUAL_LINE),
-                week_is_holiday(call->catalogue, day) ? LT(call, MSG_ROTA_HOLIDAY) : NULL);
+    ledger_title(call, say(call, MSG_ROTA_USUAL), say_day(call, day));
+    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_ROTA_USUAL_LINE),
+                week_is_holiday(call->catalogue, day) ? say(call, MSG_ROTA_HOLIDAY) : NULL);
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                            .id = "rota.save",
-                                           .label = LT(call, MSG_ROTA_USUAL),
+                                           .label = say(call, MSG_ROTA_USUAL),
                                            .deed = rota_publish(call, rota_edit_usual(call, day),
-                                                                day, LT(call, MSG_ROTA_CHANGED))});
+                                                                day, say(call, MSG_ROTA_CHANGED))});
     return week_is_dated(call->catalogue, call->station, day);
 }
 
@@ -466,7 +467,7 @@ static void offer(struct ledger_call *call)
                                            .id = "ledger.rota",
                                            .icon = "calendar",
                                            .label = say_title(call),
-                                           .line = LT(call, MSG_ROTA_LINE),
+                                           .line = say(call, MSG_ROTA_LINE),
                                            .go = "rota"});
 }
 

@@ -7,6 +7,7 @@
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/register.h"
 #include "core/i18n/msg/teams.h"
+#include "core/i18n/say.h"
 #include "core/parse/moment.h"
 #include "core/parse/value.h"
 #include "features/rota/pages.h"
@@ -81,23 +82,23 @@ static void ask_hours(const struct shift_form *form)
     int32_t starts_s =
         ask_time(form,
                  (struct ledger_field){.name = "starts",
-                                       .label = LT(call, MSG_KEY_DUTY_STARTS),
-                                       .hint = can_follow ? LT(call, MSG_ROTA_HOURS_HINT) : NULL,
+                                       .label = say(call, MSG_KEY_DUTY_STARTS),
+                                       .hint = can_follow ? say(call, MSG_ROTA_HOURS_HINT) : NULL,
                                        .is_optional = can_follow},
                  shift->starts_s);
     int32_t ends_s = ask_time(form,
                               (struct ledger_field){.name = "ends",
-                                                    .label = LT(call, MSG_KEY_DUTY_ENDS),
+                                                    .label = say(call, MSG_KEY_DUTY_ENDS),
                                                     .is_optional = can_follow},
                               shift->ends_s);
     if ((starts_s < 0) != (ends_s < 0)) {
-        ledger_field_error(call, starts_s < 0 ? "starts" : "ends", LT(call, MSG_ROTA_BOTH_TIMES));
+        ledger_field_error(call, starts_s < 0 ? "starts" : "ends", say(call, MSG_ROTA_BOTH_TIMES));
     }
     shift->follows_hours = starts_s < 0 || ends_s < 0;
     if (!shift->follows_hours) {
         /* 9:00 to 6:00 in a day shift more likely means 18:00 than the next morning. */
         if (!shift->is_overnight && starts_s < desk.closes_s && ends_s > 0 && ends_s < starts_s) {
-            ledger_field_error(call, "ends", LT(call, MSG_CLOSURE_BACKWARDS));
+            ledger_field_error(call, "ends", say(call, MSG_CLOSURE_BACKWARDS));
         }
         shift->is_overnight = ends_s <= starts_s;
         shift->starts_s = starts_s;
@@ -128,8 +129,8 @@ static void ask_place(const struct shift_form *form)
         (struct ledger_field){
             .name = "attends",
             .label = closure != NULL
-                         ? LF(call, MSG_ROTA_IN_CLOSURE, text_in(closure->title, call->lang))
-                         : LT(call, MSG_KEY_DUTY_ATTENDS),
+                         ? say(call, MSG_ROTA_IN_CLOSURE, text_in(closure->title, call->lang))
+                         : say(call, MSG_KEY_DUTY_ATTENDS),
             .stored = is_open_question ? NULL : rota_name_attends(shift->attends)},
         closure != NULL &&
             (form->change->scope == ROTA_WEEKLY ||
@@ -149,8 +150,8 @@ static void ask_phone(const struct shift_form *form)
     const char *phone =
         ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_PHONE,
                                                  .name = "phone",
-                                                 .label = LT(call, MSG_KEY_DUTY_PHONE),
-                                                 .hint = LT(call, MSG_ROTA_PHONE_HINT),
+                                                 .label = say(call, MSG_KEY_DUTY_PHONE),
+                                                 .hint = say(call, MSG_ROTA_PHONE_HINT),
                                                  .stored = kept,
                                                  .is_default = true,
                                                  .most = PHONE_TYPED_MOST,
@@ -158,7 +159,7 @@ static void ask_phone(const struct shift_form *form)
                                                  .width = 2});
     char dialled[PHONE_SIZE];
     if (phone[0] != '\0' && !str_equal(phone, kept) && !phone_dial(phone, dialled)) {
-        ledger_field_error(call, "phone", LT(call, MSG_PEOPLE_BAD_PHONE));
+        ledger_field_error(call, "phone", say(call, MSG_PEOPLE_BAD_PHONE));
     }
     form->change->shift.phone = phone;
 }

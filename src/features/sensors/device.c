@@ -6,6 +6,7 @@
 #include "core/content/catalogue/building.h"
 #include "core/i18n/msg/households.h"
 #include "core/i18n/phrase.h"
+#include "core/i18n/say.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"
 #include "features/care/move.h"
@@ -271,7 +272,7 @@ const char *sensor_device_address(struct ledger_call *call, const struct sensor_
     } else if (device->other_estate[0] != '\0') {
         other = say_address(call, device->other_estate, device->other_building, 0);
     }
-    return str_equal(own, other) ? own : LF(call, MSG_SENSOR_HOME_EITHER, own, other);
+    return str_equal(own, other) ? own : say(call, MSG_SENSOR_HOME_EITHER, own, other);
 }
 
 const char *sensor_device_type_name(const struct catalogue *catalogue,

@@ -3,6 +3,7 @@
 #include <jansson.h>
 
 #include "core/i18n/msg/households.h"
+#include "core/i18n/say.h"
 #include "core/pages/ledger.h"
 #include "core/store/internal.h"
 
@@ -12,16 +13,16 @@ static void put_answer(struct ledger_call *call, const struct sensor_device *dev
     json_t *body = json_pack("{ss ss ss sI}", "station", device->station, "op", device->id, "fate",
                              fate, "version", (json_int_t)person->version);
     bool stays = door != NULL;
-    struct ledger_deed *deed =
-        ledger_deed(call, OP_SENSOR_ATTACH, body, door, "sensors", LT(call, MSG_SENSOR_HOME_SAVED));
+    struct ledger_deed *deed = ledger_deed(call, OP_SENSOR_ATTACH, body, door, "sensors",
+                                           say(call, MSG_SENSOR_HOME_SAVED));
     deed->erase_days = PEOPLE_ERASE_DAYS;
     ledger_add(call, (struct outline_part){
                          .kind = OUTLINE_ROW,
                          .id = LP(call, "sensor.%s", fate),
                          .icon = stays ? "home" : "check",
-                         .label = LT(call, stays ? MSG_SENSOR_HOME_STAYED : MSG_SENSOR_HOME_MOVED),
-                         .line = LT(call, stays ? MSG_SENSOR_HOME_STAYED_LINE
-                                                : MSG_SENSOR_HOME_MOVED_LINE),
+                         .label = say(call, stays ? MSG_SENSOR_HOME_STAYED : MSG_SENSOR_HOME_MOVED),
+                         .line = say(call, stays ? MSG_SENSOR_HOME_STAYED_LINE
+                                                 : MSG_SENSOR_HOME_MOVED_LINE),
                          .deed = deed});
 }
 
@@ -31,8 +32,8 @@ void sensor_home_ask(struct ledger_call *call, const struct sensor_device *devic
     if (!sensor_device_is_in_doubt(device) || !people_find(call->store, device->person, &person)) {
         return;
     }
-    ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_SENSOR_HOME_ASK),
-                device->has_new_address ? LT(call, MSG_SENSOR_HOME_ASK_LINE) : NULL);
+    ledger_note(call, OUTLINE_CAUTION, say(call, MSG_SENSOR_HOME_ASK),
+                device->has_new_address ? say(call, MSG_SENSOR_HOME_ASK_LINE) : NULL);
     if (device->has_new_address) {
         put_answer(call, device, &person, "moved", NULL);
     }
@@ -43,7 +44,7 @@ void sensor_home_ask(struct ledger_call *call, const struct sensor_device *devic
     ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                            .id = "sensor.removed",
                                            .icon = "close",
-                                           .label = LT(call, MSG_SENSOR_HOME_REMOVED),
+                                           .label = say(call, MSG_SENSOR_HOME_REMOVED),
                                            .go = LP(call, "sensors/one/%s/detach", device->id)});
 }
 
@@ -66,12 +67,11 @@ void sensor_home_remind(struct ledger_call *call)
         }
     }
     if (n > 0) {
-        ledger_add(call,
-                   (struct outline_part){.kind = OUTLINE_ROW,
-                                         .id = "sensor.homes",
-                                         .icon = "bell",
-                                         .tone = OUTLINE_CAUTION,
-                                         .label = LF(call, MSG_SENSOR_HOME_ASK_N, LN(call, n)),
-                                         .go = path});
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "sensor.homes",
+                                               .icon = "bell",
+                                               .tone = OUTLINE_CAUTION,
+                                               .label = say(call, MSG_SENSOR_HOME_ASK_N, n),
+                                               .go = path});
     }
 }

@@ -11,6 +11,7 @@
 #include "core/i18n/msg/households.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/tables.h"
+#include "core/i18n/say.h"
 #include "core/pages/table.h"
 #include "core/store/internal.h"
 #include "features/care/alarm.h"
@@ -31,7 +32,7 @@ static void add_link(struct ledger_call *call, enum outline_part_kind kind, cons
 static const char *describe_time(struct ledger_call *call, instant at)
 {
     return at != 0 ? text_moment(call->arena, call->lang, at, call->now)
-                   : LT(call, MSG_SENSOR_NEVER);
+                   : say(call, MSG_SENSOR_NEVER);
 }
 
 /* A station without estates has a manager too. */
@@ -50,13 +51,13 @@ static void put_device(struct ledger_call *call, const struct sensor_device *dev
 {
     struct person person;
     bool has_person = people_find(call->store, device->person, &person);
-    ledger_fact(call, LT(call, MSG_SENSOR_DEVICE),
+    ledger_fact(call, say(call, MSG_SENSOR_DEVICE),
                 LP(call, "%s · %s", sensor_device_type_name(call->catalogue, device, call->lang),
                    device->code));
-    ledger_fact(call, LT(call, MSG_SENSOR_RESIDENT),
+    ledger_fact(call, say(call, MSG_SENSOR_RESIDENT),
                 has_person ? people_label(call, &person) : NULL);
     ledger_fact(
-        call, LT(call, MSG_SENSOR_PLACE),
+        call, say(call, MSG_SENSOR_PLACE),
         people_may(call, has_person ? person.grid : sensor_device_grid(call->catalogue, device))
             ? sensor_device_address(call, device)
             : sensor_device_place(call->catalogue, device, call->lang, call->arena));
@@ -71,14 +72,14 @@ static void put_types(struct ledger_call *call, enum outline_part_kind kind, con
         const struct sensor_type *type = &catalogue_sensor_types(call->catalogue)[i];
         if (catalogue_is_for(type->station, call->station)) {
             add_link(call, kind, LP(call, "type.%s", type->id),
-                     LF(call, MSG_SENSOR_ADD, text_in(type->name, call->lang)),
+                     say(call, MSG_SENSOR_ADD, text_in(type->name, call->lang)),
                      LP(call, "sensors/new/%s%s", type->id, rest));
             has_type = true;
         }
     }
     if (!has_type) {
-        ledger_note(call, OUTLINE_WRONG, LT(call, MSG_SENSOR_NO_TYPES),
-                    LT(call, MSG_SENSOR_NO_TYPES_HINT));
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_NO_TYPES),
+                    say(call, MSG_SENSOR_NO_TYPES_HINT));
     }
 }
 
@@ -86,8 +87,8 @@ static const char *describe_stray(struct ledger_call *call, const struct sensor_
 {
     return LP(call, "%s · %s", stray->source,
               stray->alarm_at != 0
-                  ? LF(call, MSG_SENSOR_ALARM_AT, describe_time(call, stray->alarm_at))
-                  : LF(call, MSG_SENSOR_HEARD_AT, describe_time(call, stray->heard_at)));
+                  ? say(call, MSG_SENSOR_ALARM_AT, describe_time(call, stray->alarm_at))
+                  : say(call, MSG_SENSOR_HEARD_AT, describe_time(call, stray->heard_at)));
 }
 
 /* Finds only a stray that the page's station is in charge of. */
@@ -107,7 +108,7 @@ static bool show_strays(struct ledger_call *call)
 {
     struct sensor_stray one, *strays = NULL;
     if (find_stray(call, call->args[1], &one)) {
-        ledger_title(call, LT(call, MSG_SENSOR_WHICH_TYPE),
+        ledger_title(call, say(call, MSG_SENSOR_WHICH_TYPE),
                      LP(call, "%s · %s", one.code, describe_stray(call, &one)));
         put_types(call, OUTLINE_ROW, LP(call, "/%s/where", one.id));
         return true;
@@ -116,8 +117,8 @@ static bool show_strays(struct ledger_call *call)
         return false;
     }
     size_t n = list_strays(call, &strays);
-    ledger_title(call, LT(call, MSG_SENSOR_STRAYS),
-                 LT(call, n > 0 ? MSG_SENSOR_STRAYS_LINE : MSG_SENSOR_NO_STRAYS));
+    ledger_title(call, say(call, MSG_SENSOR_STRAYS),
+                 say(call, n > 0 ? MSG_SENSOR_STRAYS_LINE : MSG_SENSOR_NO_STRAYS));
     for (size_t i = 0; i < n; i++) {
         struct outline_part row = {.kind = OUTLINE_ROW,
                                    .id = LP(call, "stray.%s", strays[i].id),
@@ -143,13 +144,12 @@ static bool put_stray_alarms(struct ledger_call *call)
         n += strays[i].alarm_at > call->now - DAY_S;
     }
     if (n > 0) {
-        ledger_add(call,
-                   (struct outline_part){.kind = OUTLINE_ROW,
-                                         .id = "sensor.stray_alarms",
-                                         .icon = "bell",
-                                         .tone = OUTLINE_WRONG,
-                                         .label = LF(call, MSG_SENSOR_STRAY_ALARMS, LN(call, n)),
-                                         .go = "sensors/strays"});
+        ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
+                                               .id = "sensor.stray_alarms",
+                                               .icon = "bell",
+                                               .tone = OUTLINE_WRONG,
+                                               .label = say(call, MSG_SENSOR_STRAY_ALARMS, n),
+                                               .go = "sensors/strays"});
     }
     return n > 0;
 }
@@ -166,8 +166,8 @@ static const char *say_other_station(struct ledger_call *call, const struct sens
     }
     const char *phone = presence_find(call->catalogue, other, call->now).phone.number;
     return LP(call, "%s %s",
-              LF(call, MSG_SENSOR_HOME_OTHER_STATION, text_in(other->name, call->lang)),
-              phone[0] != '\0' ? LF(call, MSG_ESCALATION_PHONE, phone) : "");
+              say(call, MSG_SENSOR_HOME_OTHER_STATION, text_in(other->name, call->lang)),
+              phone[0] != '\0' ? say(call, MSG_ESCALATION_PHONE, phone) : "");
 }
 
 /* Everybody who may answer an open alarm sees the door. The hub records that they did. */
@@ -179,13 +179,13 @@ static void put_door(struct ledger_call *call, const struct sensor_device *devic
     if (may_manage(call, device) && (!is_open || !has_person || people_may(call, person.grid))) {
         put_device(call, device);
     } else if (is_open && device->entry != 0) {
-        ledger_fact(call, LT(call, MSG_SENSOR_PLACE), sensor_device_address(call, device));
+        ledger_fact(call, say(call, MSG_SENSOR_PLACE), sensor_device_address(call, device));
     }
     if (is_open && has_person && call->keys != NULL) {
         care_alarm_put_whereabouts(call, person.id);
     }
     if (is_open && sensor_device_is_in_doubt(device)) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_SENSOR_HOME_CHECK_BOTH),
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_SENSOR_HOME_CHECK_BOTH),
                     say_other_station(call, device));
     }
 }
@@ -199,7 +199,7 @@ static void put_stray(struct ledger_call *call, const struct alarm *alarm, const
     const char *others = "";
     bool is_open = alarm->closed_at == 0;
     if (is_open || (str_equal(alarm->station, call->station) && may_see_pages(call))) {
-        ledger_fact(call, LT(call, MSG_SENSOR_DEVICE), LP(call, "%s · %s", source, code));
+        ledger_fact(call, say(call, MSG_SENSOR_DEVICE), LP(call, "%s · %s", source, code));
     }
     if (!is_open) {
         return;
@@ -211,13 +211,13 @@ static void put_stray(struct ledger_call *call, const struct alarm *alarm, const
             others = LP(call, "%s%s%s", others, others[0] != '\0' ? " · " : "", strays[i].code);
         }
     }
-    ledger_fact(call, LT(call, MSG_SENSOR_OTHER_STRAYS), others);
+    ledger_fact(call, say(call, MSG_SENSOR_OTHER_STRAYS), others);
     struct sensor_device device; /* Staff may have attached it since. */
     if (sensor_device_find_attached(call->store, source, code, &device) &&
         str_equal(device.station, alarm->station)) {
         put_door(call, &device, true);
     } else {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_SENSOR_LOOK_UP), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_SENSOR_LOOK_UP), NULL);
     }
 }
 
@@ -237,7 +237,7 @@ void sensor_describe_alarm(struct ledger_call *call, const char *alarm)
     if (!alarm_find(call->store, alarm, &state)) {
         return;
     }
-    ledger_fact(call, LT(call, MSG_SENSOR_REPORTED), describe_time(call, at));
+    ledger_fact(call, say(call, MSG_SENSOR_REPORTED), describe_time(call, at));
     if (sensor_device_find_by_alarm(call->store, alarm, &device)) {
         put_door(call, &device, state.closed_at == 0);
     } else if (code[0] != '\0') {
@@ -252,12 +252,12 @@ static void put_obstacles(struct ledger_call *call)
     char kiosk[KIOSK_ID_SIZE];
     const struct request_kind *kind = catalogue_find_jot(call->catalogue, call->station);
     if (sensor_station_is_deaf(call->store, call->station)) {
-        ledger_note(call, OUTLINE_WRONG, LT(call, MSG_SENSOR_DEAF), NULL);
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_DEAF), NULL);
     }
     if (kind == NULL || jot_find_line(kind) == NULL) {
-        ledger_note(call, OUTLINE_WRONG, LT(call, MSG_SENSOR_NO_FORM), NULL);
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_NO_FORM), NULL);
     } else if (!jot_find_kiosk(call->store, call->station, kiosk)) {
-        ledger_note(call, OUTLINE_WRONG, LT(call, MSG_SENSOR_NO_KIOSK), NULL);
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_NO_KIOSK), NULL);
     }
 }
 
@@ -291,7 +291,7 @@ static void put_row(struct ledger_call *call, const struct sensor_device *device
         .label = LP(call, "%s · %s", sensor_device_type_name(call->catalogue, device, call->lang),
                     place),
         .line = LP(call, "%s · %s", device->code,
-                   LF(call, MSG_SENSOR_HEARD_AT, describe_time(call, device->heard_at))),
+                   say(call, MSG_SENSOR_HEARD_AT, describe_time(call, device->heard_at))),
         .go = LP(call, "sensors/one/%s", device->id),
         .is_personal = true};
     if (unfiled[0] != '\0') {
@@ -309,28 +309,28 @@ static void show_list(struct ledger_call *call)
 {
     struct sensor_device *devices = NULL;
     struct sensor_stray *strays = NULL;
-    ledger_title(call, LT(call, MSG_SENSOR_TITLE), LT(call, MSG_SENSOR_LINE));
+    ledger_title(call, say(call, MSG_SENSOR_TITLE), say(call, MSG_SENSOR_LINE));
     if (call->keys == NULL) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_SENSOR_NEEDS_HUB), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_SENSOR_NEEDS_HUB), NULL);
         return;
     }
     put_obstacles(call);
     put_types(call, OUTLINE_TOOL, "");
     int64_t strays_len = (int64_t)list_strays(call, &strays);
     if (!put_stray_alarms(call) && strays_len > 0) {
-        add_link(call, OUTLINE_ROW, "sensor.strays",
-                 LF(call, MSG_SENSOR_STRAYS_N, LN(call, strays_len)), "sensors/strays");
+        add_link(call, OUTLINE_ROW, "sensor.strays", say(call, MSG_SENSOR_STRAYS_N, strays_len),
+                 "sensors/strays");
     }
     size_t n = sensor_device_list(call->store, call->station, call->arena, &devices);
     const char **unfiled = arena_array(call->arena, n, sizeof *unfiled);
-    ledger_column(call, LT(call, MSG_TABLE_WHERE));
-    ledger_column(call, LT(call, MSG_SENSOR_DEVICE));
-    ledger_column(call, LT(call, MSG_SENSOR_HEARD));
-    ledger_column(call, LT(call, MSG_SENSOR_UNFILED));
+    ledger_column(call, say(call, MSG_TABLE_WHERE));
+    ledger_column(call, say(call, MSG_SENSOR_DEVICE));
+    ledger_column(call, say(call, MSG_SENSOR_HEARD));
+    ledger_column(call, say(call, MSG_SENSOR_UNFILED));
     for (size_t i = 0; i < n; i++) {
         unfiled[i] = may_manage(call, &devices[i]) ? describe_unfiled(call, &devices[i]) : NULL;
         if (unfiled[i] != NULL && sensor_device_is_in_doubt(&devices[i])) {
-            unfiled[i] = LT(call, MSG_SENSOR_HOME_TASK);
+            unfiled[i] = say(call, MSG_SENSOR_HOME_TASK);
         }
         if (unfiled[i] != NULL && unfiled[i][0] != '\0') {
             put_row(call, &devices[i], unfiled[i]);
@@ -354,27 +354,27 @@ static bool show_one(struct ledger_call *call)
     ledger_title(call, sensor_device_type_name(call->catalogue, device, call->lang), NULL);
     put_device(call, device);
     if (str_equal(call->args[2], "detach")) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_SENSOR_DETACH_NOTE), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_SENSOR_DETACH_NOTE), NULL);
         ledger_add(call, (struct outline_part){
                              .kind = OUTLINE_MAIN,
                              .id = "sensor.detach",
-                             .label = LT(call, MSG_SENSOR_DETACH),
+                             .label = say(call, MSG_SENSOR_DETACH),
                              .deed = ledger_deed(call, OP_SENSOR_DETACH,
                                                  json_pack("{ss}", "op", device->id), NULL,
-                                                 "sensors", LT(call, MSG_SENSOR_DETACHED))});
+                                                 "sensors", say(call, MSG_SENSOR_DETACHED))});
         return true;
     }
     call->page.up = "sensors";
-    ledger_fact(call, LT(call, MSG_SENSOR_SOURCE), device->source);
-    ledger_fact(call, LT(call, MSG_SENSOR_HEARD), describe_time(call, device->heard_at));
-    ledger_fact(call, LT(call, MSG_SENSOR_LIFE),
+    ledger_fact(call, say(call, MSG_SENSOR_SOURCE), device->source);
+    ledger_fact(call, say(call, MSG_SENSOR_HEARD), describe_time(call, device->heard_at));
+    ledger_fact(call, say(call, MSG_SENSOR_LIFE),
                 device->life_at != 0 ? describe_time(call, device->life_at) : NULL);
-    ledger_fact(call, LT(call, MSG_SENSOR_UNFILED), describe_unfiled(call, device));
+    ledger_fact(call, say(call, MSG_SENSOR_UNFILED), describe_unfiled(call, device));
     if (!sensor_source_find(call->store, device->source, &source) || source.revoked_at != 0) {
-        ledger_note(call, OUTLINE_WRONG, LT(call, MSG_SENSOR_REVOKED), NULL);
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_REVOKED), NULL);
     }
     sensor_home_ask(call, device);
-    add_link(call, OUTLINE_TOOL, "sensor.ask_detach", LT(call, MSG_SENSOR_DETACH),
+    add_link(call, OUTLINE_TOOL, "sensor.ask_detach", say(call, MSG_SENSOR_DETACH),
              LP(call, "sensors/one/%s/detach", device->id));
     return true;
 }
@@ -386,7 +386,7 @@ static void show_sources(struct ledger_call *call, const struct sensor_type *typ
     struct sensor_source *sources = NULL;
     size_t n = sensor_source_list(call->store, call->arena, &sources), shown = 0;
     call->page.up = "sensors";
-    ledger_title(call, LT(call, MSG_SENSOR_WHICH_SOURCE), text_in(type->name, call->lang));
+    ledger_title(call, say(call, MSG_SENSOR_WHICH_SOURCE), text_in(type->name, call->lang));
     for (size_t i = 0; i < n; i++) {
         if (sources[i].revoked_at == 0) {
             shown++;
@@ -395,17 +395,17 @@ static void show_sources(struct ledger_call *call, const struct sensor_type *typ
         }
     }
     if (shown == 0) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_SENSOR_NO_SOURCE), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_SENSOR_NO_SOURCE), NULL);
     }
 }
 
 static void show_places(struct ledger_call *call, const char *base)
 {
     call->page.up = base;
-    add_link(call, OUTLINE_ROW, "place.person", LT(call, MSG_SENSOR_AT_RESIDENT),
+    add_link(call, OUTLINE_ROW, "place.person", say(call, MSG_SENSOR_AT_RESIDENT),
              LP(call, "%s/pick", base));
     if (people_may(call, "")) {
-        add_link(call, OUTLINE_ROW, "place.here", LT(call, MSG_ALARM_HERE),
+        add_link(call, OUTLINE_ROW, "place.here", say(call, MSG_ALARM_HERE),
                  LP(call, "%s/here", base));
     }
     for (size_t i = 0; i < call->catalogue->estates_len; i++) {
@@ -436,18 +436,18 @@ static bool show_review(struct ledger_call *call, const struct sensor_device *de
     if (!may_manage(call, device)) {
         return false;
     }
-    ledger_title(call, LT(call, MSG_SENSOR_REVIEW), NULL);
+    ledger_title(call, say(call, MSG_SENSOR_REVIEW), NULL);
     put_device(call, device);
     if (has_person && (!care_file_find(call->store, device->person, &file) || file.is_over)) {
-        ledger_note(call, OUTLINE_WRONG, LT(call, MSG_SENSOR_NO_FILE), NULL);
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_NO_FILE), NULL);
         return true;
     }
     if (sensor_device_find_attached(call->store, device->source, device->code, &other)) {
-        ledger_note(call, OUTLINE_WRONG, LT(call, MSG_SENSOR_IN_USE), NULL);
+        ledger_note(call, OUTLINE_WRONG, say(call, MSG_SENSOR_IN_USE), NULL);
         return true;
     }
-    ledger_note(call, OUTLINE_INFO, LT(call, MSG_SENSOR_TRY),
-                has_person ? LT(call, MSG_SENSOR_CONSENT) : NULL);
+    ledger_note(call, OUTLINE_INFO, say(call, MSG_SENSOR_TRY),
+                has_person ? say(call, MSG_SENSOR_CONSENT) : NULL);
     json_t *body =
         json_pack("{ss ss ss ss ss ss si}", "station", device->station, "source", device->source,
                   "code", device->code, "type", device->type, "person", device->person, "estate",
@@ -455,10 +455,10 @@ static bool show_review(struct ledger_call *call, const struct sensor_device *de
     ledger_add(call, (struct outline_part){.kind = OUTLINE_MAIN,
                                            .id = "sensor.attach",
                                            .icon = "check",
-                                           .label = LT(call, MSG_SENSOR_ATTACH),
+                                           .label = say(call, MSG_SENSOR_ATTACH),
                                            .deed = ledger_deed(call, OP_SENSOR_ATTACH, body, NULL,
                                                                "sensors/one/" LEDGER_OP,
-                                                               LT(call, MSG_SENSOR_ATTACHED))});
+                                                               say(call, MSG_SENSOR_ATTACHED))});
     return true;
 }
 
@@ -470,7 +470,7 @@ static bool show_step(struct ledger_call *call, struct sensor_device *device, co
     int64_t building = 0;
     ledger_keep(call);
     call->page.up = LP(call, "%s/where", base);
-    ledger_title(call, LT(call, MSG_SENSOR_WHERE), NULL);
+    ledger_title(call, say(call, MSG_SENSOR_WHERE), NULL);
     if (str_equal(step, "where")) {
         show_places(call, base);
         return true;
@@ -531,7 +531,7 @@ static bool show_new(struct ledger_call *call)
     if (is_stray) {
         return false;
     }
-    ledger_title(call, LT(call, MSG_SENSOR_CODE), LT(call, MSG_SENSOR_CODE_LINE));
+    ledger_title(call, say(call, MSG_SENSOR_CODE), say(call, MSG_SENSOR_CODE_LINE));
     ledger_ask(call, (struct ledger_input){LEDGER_TEXT, "code", NULL, SENSOR_CODE_SIZE - 1, false,
                                            LP(call, "%s/where", base)});
     return true;
@@ -562,8 +562,8 @@ static void offer(struct ledger_call *call)
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "ledger.sensors",
                                                .icon = "bell",
-                                               .label = LT(call, MSG_SENSOR_TITLE),
-                                               .line = LT(call, MSG_SENSOR_LINE),
+                                               .label = say(call, MSG_SENSOR_TITLE),
+                                               .line = say(call, MSG_SENSOR_LINE),
                                                .go = "sensors"});
     }
 }
@@ -589,12 +589,12 @@ static void remind(struct ledger_call *call)
         return;
     }
     if (sensor_station_is_deaf(call->store, call->station)) {
-        put_reminder(call, "sensor.deaf", LT(call, MSG_SENSOR_DEAF));
+        put_reminder(call, "sensor.deaf", say(call, MSG_SENSOR_DEAF));
     }
     int64_t n = db_int(call->store->db, 0, "SELECT count(*) FROM sensor_unfiled WHERE station = ?1",
                        "s", call->station);
     if (n > 0) {
-        put_reminder(call, "sensor.unfiled", LF(call, MSG_SENSOR_UNFILED_N, LN(call, n)));
+        put_reminder(call, "sensor.unfiled", say(call, MSG_SENSOR_UNFILED_N, n));
     }
 }
 

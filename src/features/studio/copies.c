@@ -2,6 +2,7 @@
  * the other stations to which it was published. */
 #include "base/str.h"
 #include "core/i18n/msg/editor.h"
+#include "core/i18n/say.h"
 #include "features/publishing/outcome.h"
 #include "features/studio/pages.h"
 
@@ -81,15 +82,15 @@ static void put_season(struct maker *maker, const json_t *copy, const json_t *se
     }
     const char *name = json_text(json_object_get(season, "name"), maker->lang);
     if (n > 0 && copy_holder(studio->copy, &thing) == NULL) {
-        maker_put_note(maker, OUTLINE_CAUTION, TF(maker, MSG_COPIES_SEASON, name),
-                       T(maker, MSG_COPIES_SEASON_PLANNED));
+        maker_put_note(maker, OUTLINE_CAUTION, say(maker, MSG_COPIES_SEASON, name),
+                       say(maker, MSG_COPIES_SEASON_PLANNED));
     } else if (n > 0) {
-        maker_put_note(maker, OUTLINE_CAUTION, TF(maker, MSG_COPIES_SEASON, name),
+        maker_put_note(maker, OUTLINE_CAUTION, say(maker, MSG_COPIES_SEASON, name),
                        words_of_span(&maker->wording, season));
         maker_put(maker,
                   (struct outline_part){.kind = OUTLINE_CHOICE,
                                         .id = FORMAT(maker, "also-season.%s", thing.id),
-                                        .label = TF(maker, MSG_COPIES_SEASON_TOO, name),
+                                        .label = say(maker, MSG_COPIES_SEASON_TOO, name),
                                         .line = text_join(maker->arena, maker->lang, parts, n),
                                         .deed = DEED(maker, .run = deed.run, .thing = thing)});
     }
@@ -158,20 +159,20 @@ static void put_stations(struct maker *maker)
     }
     bool may = studio->member.station[0] == '\0';
     if (source != NULL) {
-        maker_put_note(maker, OUTLINE_CAUTION, TF(maker, MSG_COPIES_RECEIVED, source),
-                       TF(maker, MSG_COPIES_RECEIVED_LINE, source));
+        maker_put_note(maker, OUTLINE_CAUTION, say(maker, MSG_COPIES_RECEIVED, source),
+                       say(maker, MSG_COPIES_RECEIVED_LINE, source));
     }
     if (n > 0) {
         maker_put_note(
             maker, OUTLINE_CAUTION,
-            TF(maker, MSG_COPIES_STATIONS, text_join(maker->arena, maker->lang, names, n)),
-            may ? NULL : T(maker, MSG_COPIES_ASK));
+            say(maker, MSG_COPIES_STATIONS, text_join(maker->arena, maker->lang, names, n)),
+            may ? NULL : say(maker, MSG_COPIES_ASK));
     }
     if (n > 0 && may) {
         maker_put(maker, (struct outline_part){.kind = OUTLINE_CHOICE,
                                                .id = "also-stations",
-                                               .label = T(maker, MSG_COPIES_STATIONS_TOO),
-                                               .line = T(maker, MSG_COPIES_STATIONS_LINE),
+                                               .label = say(maker, MSG_COPIES_STATIONS_TOO),
+                                               .line = say(maker, MSG_COPIES_STATIONS_LINE),
                                                .deed = DEED(maker, .run = add_stations)});
     }
 }

@@ -3,6 +3,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/errands.h"
 #include "core/i18n/msg/errands.h"
+#include "core/i18n/say.h"
 #include "features/studio/pages.h"
 
 static void confirm(struct doing *doing, const struct studio_deed *deed)
@@ -34,9 +35,9 @@ void errand_check_put_offers(struct maker *maker)
                   (struct outline_part){
                       .kind = OUTLINE_CHOICE,
                       .id = FORMAT(maker, "confirm.%s", thing.id),
-                      .label = T(maker, MSG_ERRAND_PAGE_CONFIRM),
-                      .line = TF(maker, MSG_ERRAND_PAGE_CONFIRM_LINE,
-                                 json_text(json_object_get(page, "name"), maker->lang)),
+                      .label = say(maker, MSG_ERRAND_PAGE_CONFIRM),
+                      .line = say(maker, MSG_ERRAND_PAGE_CONFIRM_LINE,
+                                  json_text(json_object_get(page, "name"), maker->lang)),
                       .deed = DEED(maker, .run = confirm, .thing = {"page", thing.id, "", ""})});
     }
 }

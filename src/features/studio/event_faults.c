@@ -2,6 +2,7 @@
  * (core/content/catalogue/event_faults.h). */
 #include "core/content/catalogue/event_faults.h"
 #include "core/i18n/msg/editor.h"
+#include "core/i18n/say.h"
 
 #include "base/str.h"
 #include "core/content/catalogue/timetable.h"
@@ -28,7 +29,7 @@ static void note_clash(struct survey *survey, const struct series *event)
         clash.at != 0 ? catalogue_find_bookable(survey->after, clash.room) : NULL;
     if (room != NULL) {
         add_note(survey,
-                 SAY(survey, MSG_EVENT_FAULT_CLASH, text_in(event->name, survey->lang),
+                 say(survey, MSG_EVENT_FAULT_CLASH, text_in(event->name, survey->lang),
                      text_in(clash.other->name, survey->lang),
                      text_day(survey->arena, survey->lang, clash.at),
                      text_in(room->name, survey->lang)),
@@ -42,9 +43,8 @@ static void note_crowding(struct survey *survey, const struct series *event)
     int32_t most = room != NULL ? event_faults_measure_room(room) : 0;
     if (most > 0 && event->bookable.turn_s == 0 && event->bookable.capacity > most) {
         add_note(survey,
-                 SAY(survey, MSG_EVENT_FAULT_CROWDED, text_in(event->name, survey->lang),
-                     text_number(survey->arena, event->bookable.capacity),
-                     text_in(room->name, survey->lang), text_number(survey->arena, most)),
+                 say(survey, MSG_EVENT_FAULT_CROWDED, text_in(event->name, survey->lang),
+                     event->bookable.capacity, text_in(room->name, survey->lang), most),
                  text_get(survey->lang, MSG_EVENT_FAULT_CROWDED_LINE));
     }
 }
@@ -62,7 +62,7 @@ static void note_missing_chinese(struct survey *survey, const struct series *eve
     if (found != NULL) {
         add_note(
             survey,
-            SAY(survey, MSG_EVENT_FAULT_NOT_CHINESE, text_in(event->name, survey->lang), found),
+            say(survey, MSG_EVENT_FAULT_NOT_CHINESE, text_in(event->name, survey->lang), found),
             text_get(survey->lang, MSG_EVENT_FAULT_NOT_CHINESE_LINE));
     }
 }
@@ -76,7 +76,7 @@ static void note_shut_window(struct survey *survey, const struct series *one, bo
                              survey->before, studio->station,
                              catalogue_find_bookable(survey->before, one->id), studio->now))) {
         add_note(survey,
-                 SAY(survey, MSG_EVENT_FAULT_SHUT, text_in(one->name, survey->lang),
+                 say(survey, MSG_EVENT_FAULT_SHUT, text_in(one->name, survey->lang),
                      text_day(survey->arena, survey->lang, at)),
                  text_get(survey->lang, MSG_EVENT_FAULT_SHUT_LINE));
     }
@@ -95,7 +95,7 @@ static void note_passed_deadline(struct survey *survey, const struct series *eve
         instant at = walk.plan.starts_at;
         if (at > now && session_closes_at(&event->bookable, at) <= now) {
             add_note(survey,
-                     SAY(survey, MSG_EVENT_FAULT_CLOSED, text_in(event->name, survey->lang),
+                     say(survey, MSG_EVENT_FAULT_CLOSED, text_in(event->name, survey->lang),
                          text_day(survey->arena, survey->lang, at)),
                      text_get(survey->lang, MSG_EVENT_FAULT_CLOSED_LINE));
             return;

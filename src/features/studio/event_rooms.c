@@ -1,6 +1,7 @@
 /* The review offers to hold the room for an event that only names it as its place. */
 #include "core/content/catalogue/event_faults.h"
 #include "core/i18n/msg/editor.h"
+#include "core/i18n/say.h"
 #include "features/studio/pages.h"
 
 /* The deed's word is the room's id. */
@@ -31,12 +32,12 @@ void event_rooms_put_offers(struct maker *maker)
         }
         const char *name = text_in(room->name, maker->lang);
         maker_put_note(maker, OUTLINE_CAUTION,
-                       TF(maker, MSG_EVENT_FAULT_UNHELD, text_in(event->name, maker->lang), name),
+                       say(maker, MSG_EVENT_FAULT_UNHELD, text_in(event->name, maker->lang), name),
                        NULL);
         maker_put(maker,
                   (struct outline_part){.kind = OUTLINE_CHOICE,
                                         .id = FORMAT(maker, "hold.%s", event->id),
-                                        .label = TF(maker, MSG_EVENT_FAULT_HOLD, name),
+                                        .label = say(maker, MSG_EVENT_FAULT_HOLD, name),
                                         .deed = DEED(maker, .run = hold_room, .word = room->id,
                                                      .thing = {"series", event->id, "", "room"})});
     }

@@ -2,6 +2,7 @@
 
 #include "base/str.h"
 #include "core/i18n/msg/setup.h"
+#include "core/i18n/say.h"
 
 #define UNFOLDED "all"
 
@@ -87,8 +88,8 @@ const bool *fold_put(struct maker *maker, const json_t *edits)
     maker_put(maker,
               (struct outline_part){.kind = OUTLINE_ROW,
                                     .id = "unfold",
-                                    .label = T(maker, MSG_CONTENT_UPDATE_FOLDED),
-                                    .line = T(maker, MSG_CONTENT_UPDATE_FOLDED_LINE),
+                                    .label = say(maker, MSG_CONTENT_UPDATE_FOLDED),
+                                    .line = say(maker, MSG_CONTENT_UPDATE_FOLDED_LINE),
                                     .go = path_make(maker->arena, maker->place.page, &whole, "")});
     return is_folded;
 }

@@ -11,6 +11,7 @@
 #include "core/i18n/msg/editor.h"
 #include "core/i18n/msg/forms.h"
 #include "core/i18n/msg/studio.h"
+#include "core/i18n/say.h"
 #include "features/studio/group_choices.h"
 #include "features/studio/home.h"
 #include "features/studio/home_draft.h"
@@ -123,11 +124,10 @@ static void finish(struct doing *doing, const struct studio_deed *deed)
                       (old.item[0] == '\0' || copy_holder(studio->copy, &old) == NULL);
     if (n == 0 || n > GROUP_HOLDS_MAX) {
         studio_say(studio, OUTLINE_WRONG,
-                   n == 0
-                       ? T(doing, MSG_GROUP_NONE_TICKED)
-                       : TF(doing, MSG_GROUP_TOO_MANY, TN(doing, GROUP_HOLDS_MAX), TN(doing, n)));
+                   n == 0 ? say(doing, MSG_GROUP_NONE_TICKED)
+                          : say(doing, MSG_GROUP_TOO_MANY, GROUP_HOLDS_MAX, n));
     } else if (lacks_room) {
-        studio_say(studio, OUTLINE_WRONG, T(doing, MSG_GROUP_INSTEAD));
+        studio_say(studio, OUTLINE_WRONG, say(doing, MSG_GROUP_INSTEAD));
     } else if (studio_step(studio, apply_answers(doing, studio, answers, &tile), STEP_STRICT,
                            doing->lang)) {
         doing->next = home_path(studio, &tile, doing->arena);
@@ -199,7 +199,7 @@ static void put_tiles(struct maker *maker, const struct studio *view)
 {
     const struct thing *menu = &maker->place.thing;
     const json_t *tiles = json_object_get(copy_object(view->copy, menu->kind, menu->id), KEY_ORDER);
-    maker_put_heading(maker, T(maker, MSG_GROUP_INSTEAD));
+    maker_put_heading(maker, say(maker, MSG_GROUP_INSTEAD));
     for (size_t i = 0; i < json_array_size(tiles); i++) {
         const json_t *tile = json_array_get(tiles, i);
         if (!str_equal(json_word(tile, "size"), "bar")) {
@@ -217,7 +217,7 @@ static void put_tiles(struct maker *maker, const struct studio *view)
 
 static void ask_name(struct maker *maker, const struct studio *view, const json_t *answers)
 {
-    maker->page.line = T(maker, view->is_at_kiosk ? MSG_GROUP_NAME : MSG_GROUP_LINE);
+    maker->page.line = say(maker, view->is_at_kiosk ? MSG_GROUP_NAME : MSG_GROUP_LINE);
     values_put_input(maker, json_object_get(answers, "name"));
     maker->write = write_name;
     if (view->is_at_kiosk) {
@@ -230,13 +230,13 @@ static void ask_name(struct maker *maker, const struct studio *view, const json_
     if (is_at_once(&maker->place)) {
         maker_put(maker, (struct outline_part){.kind = OUTLINE_TOOL,
                                                .id = GROUP_LOOK,
-                                               .label = T(maker, MSG_LIVE_HOME_LOOK_FIRST)});
+                                               .label = say(maker, MSG_LIVE_HOME_LOOK_FIRST)});
     }
-    maker_put(maker,
-              (struct outline_part){
-                  .kind = OUTLINE_MAIN,
-                  .submits = true,
-                  .label = T(maker, is_at_once(&maker->place) ? MSG_GROUP_PUBLISH : MSG_PAD_DONE)});
+    maker_put(maker, (struct outline_part){.kind = OUTLINE_MAIN,
+                                           .submits = true,
+                                           .label = say(maker, is_at_once(&maker->place)
+                                                                   ? MSG_GROUP_PUBLISH
+                                                                   : MSG_PAD_DONE)});
 }
 
 static void ask_things(struct maker *maker, const json_t *answers)
@@ -245,7 +245,7 @@ static void ask_things(struct maker *maker, const json_t *answers)
     size_t n = json_array_size(json_object_get(answers, KEY_HOLDS));
     bool asks_more = n <= GROUP_HOLDS_MAX && needs_room(maker->studio, tile);
     maker->page.title =
-        TF(maker, MSG_GROUP_WHAT, json_text(json_object_get(answers, "name"), maker->lang));
+        say(maker, MSG_GROUP_WHAT, json_text(json_object_get(answers, "name"), maker->lang));
     if (tile->item[0] == '\0') {
         maker->page.up = path_make(maker->arena, "group", tile, "");
     }
@@ -256,7 +256,7 @@ static void ask_things(struct maker *maker, const json_t *answers)
                   .id = "done",
                   .state = n > 0 ? OUTLINE_PLAIN : OUTLINE_DISABLED,
                   .icon = "check",
-                  .label = TF(maker, MSG_GROUP_DONE, TN(maker, n)),
+                  .label = say(maker, MSG_GROUP_DONE, n),
                   .go = asks_more ? path_make(maker->arena, "group", tile, STEP_INSTEAD) : NULL,
                   .deed = asks_more ? NULL : DEED(maker, .run = finish)});
 }
@@ -286,7 +286,7 @@ bool studio_make_group(struct maker *maker)
         return false;
     }
     json_auto_t *answers = read_answers(maker->studio, place, maker->arena);
-    maker->page.title = T(maker, is_new ? MSG_STUDIO_ADD : MSG_GROUP_CHANGE);
+    maker->page.title = say(maker, is_new ? MSG_STUDIO_ADD : MSG_GROUP_CHANGE);
     maker_put_news(maker);
     if (!view->is_at_kiosk || place->more[0] == '\0' || json_object_get(answers, "name") == NULL) {
         maker->page.path = path_make(maker->arena, "group", &place->thing, "");

@@ -8,6 +8,7 @@
 #include "base/utf8.h"
 #include "core/content/catalogue/namesakes.h"
 #include "core/i18n/msg/editor.h"
+#include "core/i18n/say.h"
 
 #define X(name, word) word,
 static const char *const tabs[] = {GROUP_TAB_LIKELY, GROUP_KIND_LIST(X)};
@@ -218,7 +219,7 @@ void group_put_link(struct maker *maker)
     maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
                                            .id = "compose",
                                            .icon = "plus",
-                                           .label = T(maker, MSG_GROUP_NEW),
-                                           .line = T(maker, MSG_GROUP_LINE),
+                                           .label = say(maker, MSG_GROUP_NEW),
+                                           .line = say(maker, MSG_GROUP_LINE),
                                            .go = path_make(maker->arena, "group", &menu, "")});
 }

@@ -6,6 +6,7 @@
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/studio.h"
+#include "core/i18n/say.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/old_details.h"
 #include "features/studio/pages.h"
@@ -185,7 +186,7 @@ void home_put_outcome(struct maker *maker)
         maker_put(maker, (struct outline_part){
                              .kind = OUTLINE_TOOL,
                              .id = "back",
-                             .label = T(maker, MSG_STUDIO_TAKE_BACK),
+                             .label = say(maker, MSG_STUDIO_TAKE_BACK),
                              .is_final = true,
                              .deed = DEED(maker, .run = take_back, .word = studio->sent)});
         put_season_offers(maker);

@@ -7,6 +7,7 @@
 #include "base/str.h"
 #include "core/i18n/msg/editor.h"
 #include "core/i18n/msg/studio.h"
+#include "core/i18n/say.h"
 #include "features/studio/group_choices.h"
 #include "features/studio/home.h"
 #include "features/studio/home_draft.h"
@@ -23,7 +24,7 @@ static void put_part(struct maker *maker, enum outline_part_kind kind, const cha
 {
     part.kind = kind;
     part.id = id;
-    part.label = T(maker, label);
+    part.label = say(maker, label);
     part.state = part.go != NULL || part.deed != NULL ? OUTLINE_PLAIN : OUTLINE_DISABLED;
     maker_put(maker, part);
 }
@@ -146,7 +147,7 @@ static void put_changes(struct maker *maker, const json_t *edits)
                           is_here ? "" : words.where, is_here ? "" : " · ", words.what);
         }
     }
-    maker_put_note(maker, OUTLINE_CAUTION, T(maker, MSG_LIVE_HOME_WAITS),
+    maker_put_note(maker, OUTLINE_CAUTION, say(maker, MSG_LIVE_HOME_WAITS),
                    list[0] != '\0' ? list : NULL);
     review_put_clashes(maker);
     if (home_put_warnings(maker) || has_more || studio->first != 0 || studio->last != 0 ||
@@ -157,8 +158,8 @@ static void put_changes(struct maker *maker, const json_t *edits)
                   (struct outline_part){.kind = OUTLINE_MAIN,
                                         .id = "release",
                                         .icon = "send",
-                                        .label = TF(maker, MSG_LIVE_HOME_PUBLISH,
-                                                    words_of_station(maker, studio->station)),
+                                        .label = say(maker, MSG_LIVE_HOME_PUBLISH,
+                                                     words_of_station(maker, studio->station)),
                                         .is_final = true,
                                         .deed = DEED(maker, .run = home_publish_draft)});
     }
@@ -240,13 +241,13 @@ bool studio_make_home(struct maker *maker)
     const json_t *edits = maker->studio->edits;
     maker->page.look = STUDIO_ARRANGE;
     maker->page.title = words_of_holder(&maker->wording, &whole);
-    maker->page.line = T(maker, MSG_LIVE_HOME_LINE);
+    maker->page.line = say(maker, MSG_LIVE_HOME_LINE);
     home_put_outcome(maker);
     tiles_put_in_force(maker);
     if (json_array_size(edits) + json_array_size(maker->studio->clashes) > 0) {
         put_changes(maker, edits);
     } else if (maker->studio->news == NULL) {
-        maker_put_note(maker, OUTLINE_INFO, T(maker, MSG_STUDIO_HINT), NULL);
+        maker_put_note(maker, OUTLINE_INFO, say(maker, MSG_STUDIO_HINT), NULL);
     }
     put_rows(maker, whole, edits);
     put_tiles(maker, edits);

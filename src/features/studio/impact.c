@@ -13,6 +13,7 @@
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/register.h"
 #include "core/i18n/msg/studio.h"
+#include "core/i18n/say.h"
 #include "core/i18n/text.h"
 #include "core/store/internal.h"
 #include "features/escalation/content.h"
@@ -71,7 +72,7 @@ static void note_stations(struct survey *survey, const struct impact *impact)
         names = join(survey, names, json_text(name, survey->lang));
     }
     if (names != NULL) {
-        add_note(survey, SAY(survey, MSG_SHARED_OTHERS_CHANGE, names),
+        add_note(survey, say(survey, MSG_SHARED_OTHERS_CHANGE, names),
                  text_get(survey->lang, MSG_SHARED_OTHERS_CHANGE_LINE));
     }
 }
@@ -132,7 +133,7 @@ static void note_missed(struct survey *survey, const json_t *missed)
         is_unsure = is_unsure || thing_kind(&edit.thing) != CONTENT_NOTICE;
     }
     if (names != NULL) {
-        add_note(survey, SAY(survey, MSG_STUDIO_WHERE_MISSED, names), rule);
+        add_note(survey, say(survey, MSG_STUDIO_WHERE_MISSED, names), rule);
     } else if (is_unsure && studio->taken_back == NULL && json_array_size(studio->to) > 0) {
         add_note(survey, text_get(survey->lang, MSG_STUDIO_WHERE_UNSURE), rule);
     }
@@ -197,8 +198,8 @@ static void note_alarms(struct survey *survey, const struct request_kind *was)
     if (answers != NULL ||
         find_level(survey, survey->after, now, -1) < find_level(survey, survey->before, was, -1)) {
         add_note(survey,
-                 answers != NULL ? SAY(survey, MSG_SHARED_ANSWERS_SILENT, name, answers)
-                                 : SAY(survey, MSG_SHARED_FORM_SILENT, name),
+                 answers != NULL ? say(survey, MSG_SHARED_ANSWERS_SILENT, name, answers)
+                                 : say(survey, MSG_SHARED_FORM_SILENT, name),
                  text_get(survey->lang, MSG_SHARED_SILENT_LINE));
     }
 }
@@ -265,8 +266,8 @@ static void note_stranded_requests(struct survey *survey)
         }
     }
     if (n > 0) {
-        add_note(survey, SAY(survey, MSG_HOURS_STRANDED, text_number(survey->arena, n)),
-                 SAY(survey, MSG_HOURS_STRANDED_LINE,
+        add_note(survey, say(survey, MSG_HOURS_STRANDED, n),
+                 say(survey, MSG_HOURS_STRANDED_LINE,
                      text_moment(survey->arena, survey->lang, first, studio->now)));
     }
 }
@@ -294,12 +295,12 @@ static void note_shut_sessions(struct survey *survey)
             (edits_station(survey->studio, "week") ||
              at != find_shut_session(survey, before, catalogue_find_bookable(before, one->id)))) {
             names = join(survey, names,
-                         SAY(survey, MSG_HOURS_SHUT_SESSION, text_in(one->name, survey->lang),
+                         say(survey, MSG_HOURS_SHUT_SESSION, text_in(one->name, survey->lang),
                              text_day(survey->arena, survey->lang, at)));
         }
     }
     if (names != NULL) {
-        add_note(survey, SAY(survey, MSG_HOURS_SHUT_SESSIONS, names),
+        add_note(survey, say(survey, MSG_HOURS_SHUT_SESSIONS, names),
                  text_get(survey->lang, MSG_HOURS_SHUT_SESSIONS_LINE));
     }
 }
@@ -327,7 +328,7 @@ static void note_kept_hours(struct survey *survey)
         }
     }
     if (names != NULL) {
-        add_note(survey, SAY(survey, MSG_STUDIO_HOURS_KEPT, names),
+        add_note(survey, say(survey, MSG_STUDIO_HOURS_KEPT, names),
                  text_get(survey->lang, MSG_STUDIO_HOURS_KEPT_LINE));
     }
 }
@@ -375,7 +376,7 @@ static void note_tiles(struct survey *survey)
                 continue;
             }
             const char *line =
-                SAY(survey, MSG_SHARED_TILE_STILL_SAYS, text_in(now->name, survey->lang),
+                say(survey, MSG_SHARED_TILE_STILL_SAYS, text_in(now->name, survey->lang),
                     text_in(now->line, survey->lang));
             lines =
                 lines != NULL && strstr(lines, line) != NULL ? lines : join(survey, lines, line);
@@ -406,7 +407,7 @@ static void note_renamed_buildings(struct survey *survey, const struct estate *n
         }
     }
     if (list != NULL) {
-        add_note(survey, SAY(survey, MSG_BUILDING_RENAMED, text_in(now->name, survey->lang), list),
+        add_note(survey, say(survey, MSG_BUILDING_RENAMED, text_in(now->name, survey->lang), list),
                  text_get(survey->lang, MSG_BUILDING_RENAMED_LINE));
     }
 }

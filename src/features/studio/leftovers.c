@@ -4,6 +4,7 @@
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/studio.h"
+#include "core/i18n/say.h"
 #include "features/publishing/leftover.h"
 #include "features/studio/pages.h"
 
@@ -130,8 +131,8 @@ static void put_choices(struct maker *maker, const struct publication *publicati
     if (json_array_size(possible) > 0) {
         maker_put(maker, (struct outline_part){.kind = OUTLINE_CHOICE,
                                                .id = "leftover-take",
-                                               .label = T(maker, MSG_LEFTOVER_TAKE),
-                                               .line = T(maker, MSG_LEFTOVER_TAKE_LINE),
+                                               .label = say(maker, MSG_LEFTOVER_TAKE),
+                                               .line = say(maker, MSG_LEFTOVER_TAKE_LINE),
                                                .deed = DEED(maker,
                                                             .run = has_ended(publication)
                                                                        ? take_undoing
@@ -141,8 +142,8 @@ static void put_choices(struct maker *maker, const struct publication *publicati
     maker_put(maker,
               (struct outline_part){.kind = OUTLINE_CHOICE,
                                     .id = "leftover-dismiss",
-                                    .label = T(maker, MSG_LEFTOVER_DISMISS),
-                                    .line = T(maker, MSG_LEFTOVER_DISMISS_LINE),
+                                    .label = say(maker, MSG_LEFTOVER_DISMISS),
+                                    .line = say(maker, MSG_LEFTOVER_DISMISS_LINE),
                                     .is_final = true,
                                     .deed = DEED(maker, .run = dismiss, .word = publication->id)});
 }
@@ -163,13 +164,14 @@ void leftovers_put(struct maker *maker, const struct publication *publication)
     json_auto_t *leftovers = read_leftovers(maker->studio->features, publication);
     json_auto_t *possible = json_array();
     if (json_array_size(leftovers) > 0) {
-        maker_put_heading(maker, T(maker, choose_heading(publication)));
+        maker_put_heading(maker, say(maker, choose_heading(publication)));
     }
     for (size_t i = 0; i < json_array_size(leftovers); i++) {
         struct edit edit = edit_at(leftovers, i);
         enum leftover_reason reason = leftover_read_reason(leftovers, i);
         const char *where = words_of_edit(&maker->wording, &edit).where;
-        const char *why = T(maker, (enum msg)(MSG_LEFTOVER_WHY_CLASH + (reason - LEFTOVER_CLASH)));
+        const char *why =
+            say(maker, (enum msg)(MSG_LEFTOVER_WHY_CLASH + (reason - LEFTOVER_CLASH)));
         bool has_place = where != NULL && where[0] != '\0';
         maker_put(maker, (struct outline_part){
                              .kind = OUTLINE_ROW,

@@ -14,6 +14,7 @@
 #include "core/i18n/msg/forms.h"
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/studio.h"
+#include "core/i18n/say.h"
 #include "features/studio/event_defaults.h"
 #include "features/studio/objects.h"
 #include "features/studio/pages.h"
@@ -160,7 +161,7 @@ static void put_unpublished(struct maker *maker)
                                             .id = FORMAT(maker, "item.%s", series->id),
                                             .icon = series->icon,
                                             .label = text_in(series->name, maker->lang),
-                                            .line = T(maker, MSG_NEW_ACTIVITY_UNPUBLISHED),
+                                            .line = say(maker, MSG_NEW_ACTIVITY_UNPUBLISHED),
                                             .go = FORMAT(maker, "activity/all/%s", series->id)});
         }
     }
@@ -169,7 +170,7 @@ static void put_unpublished(struct maker *maker)
 static void ask_category(struct maker *maker, const struct series *series)
 {
     const struct catalogue *catalogue = &maker->studio->catalogue;
-    maker->page.title = T(maker, MSG_NEW_ACTIVITY_CATEGORY);
+    maker->page.title = say(maker, MSG_NEW_ACTIVITY_CATEGORY);
     if (series == NULL) {
         if (maker->studio->news != NULL) {
             maker_put_travel(maker); /* to bring back an activity that was just deleted */
@@ -193,14 +194,14 @@ static void ask_category(struct maker *maker, const struct series *series)
         }
     }
     if (maker->page.n == before) {
-        maker_put_note(
-            maker, OUTLINE_CAUTION,
-            T(maker, is_alone ? MSG_NEW_ACTIVITY_NO_CATEGORY_ALONE : MSG_NEW_ACTIVITY_NO_CATEGORY),
-            NULL);
+        maker_put_note(maker, OUTLINE_CAUTION,
+                       say(maker, is_alone ? MSG_NEW_ACTIVITY_NO_CATEGORY_ALONE
+                                           : MSG_NEW_ACTIVITY_NO_CATEGORY),
+                       NULL);
     } else if (series == NULL) {
         maker_put_note(
-            maker, OUTLINE_INFO, T(maker, MSG_NEW_ACTIVITY_SIMPLE),
-            T(maker, is_alone ? MSG_NEW_ACTIVITY_SIMPLE_ALONE : MSG_NEW_ACTIVITY_SIMPLE_LINE));
+            maker, OUTLINE_INFO, say(maker, MSG_NEW_ACTIVITY_SIMPLE),
+            say(maker, is_alone ? MSG_NEW_ACTIVITY_SIMPLE_ALONE : MSG_NEW_ACTIVITY_SIMPLE_LINE));
     }
 }
 
@@ -221,14 +222,14 @@ static void choose_days(struct doing *doing, const struct studio_deed *deed)
 
 static void ask_weekdays(struct maker *maker, int mask)
 {
-    maker_put_heading(maker, T(maker, MSG_NEW_ACTIVITY_WEEKDAYS));
+    maker_put_heading(maker, say(maker, MSG_NEW_ACTIVITY_WEEKDAYS));
     for (int i = 0; i < WEEK_DAYS; i++) {
         maker_put(maker,
                   (struct outline_part){
                       .kind = OUTLINE_TOOL,
                       .state = (mask >> i & 1) != 0 ? OUTLINE_CHOSEN : OUTLINE_PLAIN,
                       .id = FORMAT(maker, "weekday.%d", i + 1),
-                      .label = T(maker, (enum msg)(MSG_DAY_MON + i)),
+                      .label = say(maker, (enum msg)(MSG_DAY_MON + i)),
                       .go = path_with_days(maker, "days", FORMAT(maker, "w%d", mask ^ (1 << i)))});
     }
     maker_put(maker, (struct outline_part){
@@ -236,7 +237,7 @@ static void ask_weekdays(struct maker *maker, int mask)
                          .state = mask != 0 ? OUTLINE_PLAIN : OUTLINE_DISABLED,
                          .id = "next",
                          .icon = "check",
-                         .label = T(maker, MSG_NEW_ACTIVITY_THESE_DAYS),
+                         .label = say(maker, MSG_NEW_ACTIVITY_THESE_DAYS),
                          .deed = DEED(maker, .run = choose_days, .word = "w", .number = mask)});
 }
 
@@ -254,7 +255,7 @@ static void put_rhythm(struct maker *maker, const char *id, enum msg label, cons
     maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
                                            .id = id,
                                            .icon = "calendar",
-                                           .label = T(maker, label),
+                                           .label = say(maker, label),
                                            .go = path_with_days(maker, "days", days)});
 }
 
@@ -262,13 +263,13 @@ static void ask_days(struct maker *maker)
 {
     const char *days = maker->place.thing.key;
     if (days[0] == 'w') {
-        maker->page.title = T(maker, MSG_NEW_ACTIVITY_WEEKLY);
+        maker->page.title = say(maker, MSG_NEW_ACTIVITY_WEEKLY);
         ask_weekdays(maker, number_of_days(days, 'w'));
     } else if (days[0] == 'd') {
-        maker->page.title = T(maker, MSG_NEW_ACTIVITY_DATE);
+        maker->page.title = say(maker, MSG_NEW_ACTIVITY_DATE);
         ask_date(maker, number_of_days(days, 'd'));
     } else {
-        maker->page.title = T(maker, MSG_NEW_ACTIVITY_HOW_OFTEN);
+        maker->page.title = say(maker, MSG_NEW_ACTIVITY_HOW_OFTEN);
         const struct series *series = find_activity(maker, maker->place.thing.id);
         const char *now = series != NULL ? days_of_series(maker, series) : "";
         put_rhythm(maker, "once", MSG_NEW_ACTIVITY_ONCE, now[0] == 'd' ? now : "d");
@@ -289,14 +290,14 @@ static void choose_places(struct doing *doing, const struct studio_deed *deed)
 
 static const char *words_of_places(struct maker *maker, int places)
 {
-    return places == 0 ? T(maker, MSG_NEW_ACTIVITY_NO_BOOKING)
-                       : TF(maker, MSG_NEW_ACTIVITY_PLACES, TN(maker, places));
+    return places == 0 ? say(maker, MSG_NEW_ACTIVITY_NO_BOOKING)
+                       : say(maker, MSG_NEW_ACTIVITY_PLACES, places);
 }
 
 static void ask_places(struct maker *maker, int now)
 {
     static const int usual[] = {5, 10, 15, 20, 30, 40, 50, 80, 100, 0};
-    maker->page.title = T(maker, MSG_NEW_ACTIVITY_HOW_MANY);
+    maker->page.title = say(maker, MSG_NEW_ACTIVITY_HOW_MANY);
     for (size_t i = 0; i < sizeof usual / sizeof usual[0]; i++) {
         maker_put(maker, (struct outline_part){
                              .kind = OUTLINE_TOOL,
@@ -305,7 +306,7 @@ static void ask_places(struct maker *maker, int now)
                              .label = words_of_places(maker, usual[i]),
                              .deed = DEED(maker, .run = choose_places, .number = usual[i])});
     }
-    maker_put_heading(maker, TF(maker, MSG_NEW_ACTIVITY_NOW, words_of_places(maker, now)));
+    maker_put_heading(maker, say(maker, MSG_NEW_ACTIVITY_NOW, words_of_places(maker, now)));
     for (int by = -1; by <= 1; by += 2) {
         maker_put(
             maker,
@@ -313,13 +314,13 @@ static void ask_places(struct maker *maker, int now)
                 .kind = OUTLINE_TOOL,
                 .state = now + by > 0 ? OUTLINE_PLAIN : OUTLINE_DISABLED,
                 .id = by < 0 ? "fewer" : "more",
-                .label = T(maker, by < 0 ? MSG_NEW_ACTIVITY_FEWER : MSG_NEW_ACTIVITY_MORE),
+                .label = say(maker, by < 0 ? MSG_NEW_ACTIVITY_FEWER : MSG_NEW_ACTIVITY_MORE),
                 .deed = DEED(maker, .run = choose_places, .word = "stay", .number = now + by)});
     }
     maker_put(maker, (struct outline_part){.kind = OUTLINE_MAIN,
                                            .id = "next",
                                            .icon = "check",
-                                           .label = T(maker, MSG_PAD_DONE),
+                                           .label = say(maker, MSG_PAD_DONE),
                                            .go = maker->page.up});
 }
 
@@ -337,7 +338,7 @@ static void write_start(struct doing *doing, const json_t *starts)
     struct thing next = doing->place.thing;
     next.kind = "name";
     if (minutes_of(starts) >= DAY_MINUTES - 1) {
-        studio_say(doing->studio, OUTLINE_WRONG, T(doing, MSG_NEW_ACTIVITY_TOO_LATE));
+        studio_say(doing->studio, OUTLINE_WRONG, say(doing, MSG_NEW_ACTIVITY_TOO_LATE));
         return;
     }
     if (object == NULL) {
@@ -390,7 +391,7 @@ static const char *enumerate(struct maker *maker, const char *const *words, size
 {
     const char *list = n > 0 ? words[0] : "";
     for (size_t i = 1; i < n; i++) {
-        list = TF(maker, MSG_NEW_ACTIVITY_AND, list, words[i]);
+        list = say(maker, MSG_NEW_ACTIVITY_AND, list, words[i]);
     }
     return list;
 }
@@ -404,10 +405,10 @@ static const char *words_of_days(struct maker *maker, const struct recurrence *r
     }
     for (int i = 0; i < WEEK_DAYS; i++) {
         if ((recurrence->weekday_mask >> i & 1) != 0) {
-            names[n++] = T(maker, (enum msg)(MSG_DAY_MON + i));
+            names[n++] = say(maker, (enum msg)(MSG_DAY_MON + i));
         }
     }
-    return TF(maker, MSG_NEW_ACTIVITY_EVERY, enumerate(maker, names, n));
+    return say(maker, MSG_NEW_ACTIVITY_EVERY, enumerate(maker, names, n));
 }
 
 /* A session that has begun today can no longer be booked, so it is not named. */
@@ -426,9 +427,9 @@ static void put_next_dates(struct maker *maker, const struct series *series, con
         words[i] = words_of_day(&maker->wording, days[i]);
     }
     if (n == 0) {
-        maker_put_note(maker, OUTLINE_CAUTION, T(maker, MSG_NEW_ACTIVITY_PAST), NULL);
+        maker_put_note(maker, OUTLINE_CAUTION, say(maker, MSG_NEW_ACTIVITY_PAST), NULL);
     } else if (recurrence->kind == RECUR_WEEKLY) {
-        maker_put_note(maker, OUTLINE_INFO, T(maker, MSG_NEW_ACTIVITY_NEXT_DATES),
+        maker_put_note(maker, OUTLINE_INFO, say(maker, MSG_NEW_ACTIVITY_NEXT_DATES),
                        text_join(maker->arena, maker->lang, words, n));
     }
 }
@@ -441,7 +442,7 @@ static void put_answer(struct maker *maker, const char *question, const char *ke
                                            .id = FORMAT(maker, "key.%s", key),
                                            .label = content_key_label(&found, maker->lang),
                                            .line = answer[0] != '\0' ? maker_keep(maker, answer)
-                                                                     : T(maker, MSG_EDIT_NONE),
+                                                                     : say(maker, MSG_EDIT_NONE),
                                            .go = path_to(maker->arena, &maker->place, question)});
 }
 
@@ -457,7 +458,7 @@ static void discard(struct doing *doing, const struct studio_deed *deed)
     if (retirement.obstacles.n > 0) {
         studio_say(doing->studio, OUTLINE_WRONG, retirement.obstacles.all[0]);
     } else {
-        studio_say(doing->studio, OUTLINE_INFO, TF(doing, MSG_STUDIO_DELETED, deed->word));
+        studio_say(doing->studio, OUTLINE_INFO, say(doing, MSG_STUDIO_DELETED, deed->word));
         doing->next = "activity";
     }
 }
@@ -467,13 +468,13 @@ static void show_all(struct maker *maker, const struct series *series, const jso
     const struct category *category =
         catalogue_find_category(&maker->studio->catalogue, series->category);
     maker->page.title = text_in(series->name, maker->lang);
-    maker->page.line = T(maker, MSG_NEW_ACTIVITY_CHECK);
+    maker->page.line = say(maker, MSG_NEW_ACTIVITY_CHECK);
     maker->page.up = "daily";
     maker_put_travel(maker);
     maker_put(maker, (struct outline_part){
                          .kind = OUTLINE_TOOL,
                          .id = "delete",
-                         .label = T(maker, MSG_STUDIO_DELETE),
+                         .label = say(maker, MSG_STUDIO_DELETE),
                          .icon = "trash",
                          .deed = DEED(maker, .run = discard, .word = maker->page.title)});
     maker_put_problems(maker, &(struct thing){"series", series->id, "", ""});
@@ -570,7 +571,7 @@ void new_activity_put_elsewhere(struct maker *maker)
              (!editable->is_for_heads || maker->studio->member.role == MEMBER_HEAD);
     }
     maker_put_note(maker, OUTLINE_INFO,
-                   T(maker, maker->studio->is_alone ? MSG_NEW_ACTIVITY_ELSEWHERE_ALONE
-                                                    : MSG_NEW_ACTIVITY_ELSEWHERE),
+                   say(maker, maker->studio->is_alone ? MSG_NEW_ACTIVITY_ELSEWHERE_ALONE
+                                                      : MSG_NEW_ACTIVITY_ELSEWHERE),
                    enumerate(maker, names, n));
 }

@@ -5,6 +5,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/notices.h"
 #include "core/i18n/msg/editor.h"
+#include "core/i18n/say.h"
 #include "features/studio/pages.h"
 
 static const char *const text_keys[] = {"title", "body"};
@@ -107,10 +108,10 @@ static void put_offer(struct maker *maker, const char *id)
         }
     }
     if (line != NULL) {
-        maker_put_note(maker, OUTLINE_CAUTION, T(maker, MSG_NOTICE_DATES_WARNING), NULL);
+        maker_put_note(maker, OUTLINE_CAUTION, say(maker, MSG_NOTICE_DATES_WARNING), NULL);
         maker_put(maker, (struct outline_part){.kind = OUTLINE_CHOICE,
                                                .id = FORMAT(maker, "dates.%s", id),
-                                               .label = T(maker, MSG_NOTICE_DATES_USE),
+                                               .label = say(maker, MSG_NOTICE_DATES_USE),
                                                .line = line,
                                                .deed = DEED(maker, .run = use_dates,
                                                             .thing = {"notice", id, "", ""})});
@@ -130,7 +131,7 @@ static void put_end_warning(struct maker *maker, const char *id)
                                   json_text(json_object_get(notice, "body"), LANG_ZH),
                                   studio_today(studio), until, maker->lang, maker->arena);
     if (warning == NULL && studio->last > until) {
-        warning = TF(maker, MSG_NOTICE_DATES_ENDS_SOONER, words_of_day(&maker->wording, until));
+        warning = say(maker, MSG_NOTICE_DATES_ENDS_SOONER, words_of_day(&maker->wording, until));
     }
     if (warning != NULL) {
         maker_put_note(maker, OUTLINE_CAUTION, warning,

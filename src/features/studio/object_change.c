@@ -8,6 +8,7 @@
 #include "core/i18n/msg/content_checks.h"
 #include "core/i18n/msg/editor.h"
 #include "core/i18n/msg/tables.h"
+#include "core/i18n/say.h"
 #include "features/publishing/guard.h"
 #include "features/studio/notice_dates.h"
 #include "features/studio/object_batch.h"
@@ -28,8 +29,6 @@ struct attempt {
     size_t n, errors;
     bool is_split; /* A shared form changes for this station alone. */
 };
-
-#define SAY(attempt, ...) text_fmt((attempt)->wording.arena, (attempt)->wording.lang, __VA_ARGS__)
 
 static void add_problem(struct attempt *attempt, enum content_severity severity, const char *path,
                         const char *text)
@@ -146,7 +145,7 @@ static void change_keys(struct attempt *attempt, const json_t *current, const js
             refuse(attempt, keys[i].name, MSG_OBJECTS_HEADS_ONLY);
         } else if (!is_same(theirs.was, theirs.now)) {
             add_problem(attempt, CONTENT_ERROR, keys[i].name,
-                        SAY(attempt, MSG_OBJECTS_CHANGED_MEANWHILE,
+                        say(&attempt->wording, MSG_OBJECTS_CHANGED_MEANWHILE,
                             words_of_edit(&attempt->wording, &theirs).what));
         }
         (void)copy_set(attempt->after, &theirs.thing, wanted);
@@ -266,7 +265,7 @@ static void check_letter(struct attempt *attempt, const json_t *queue)
         const json_t *other = json_array_get(all, i);
         if (other != queue && str_equal(json_word(other, "letter"), json_word(queue, "letter"))) {
             add_problem(attempt, CONTENT_WARNING, "letter",
-                        SAY(attempt, MSG_OBJECTS_LETTER_TWICE,
+                        say(&attempt->wording, MSG_OBJECTS_LETTER_TWICE,
                             words_of_object(&attempt->wording, attempt->thing.kind, other)));
         }
     }
@@ -289,7 +288,7 @@ static void add_checked(struct attempt *attempt, const struct content_problem *p
         const char *name =
             words_with_kind(&attempt->wording, where.kind, copy_holder(attempt->after, &where));
         add_problem(attempt, problem->severity, thing_has_tiles(&where) ? OBJECT_PATH_HOMES : "",
-                    SAY(attempt, MSG_OBJECTS_ELSEWHERE, name, problem->text));
+                    say(&attempt->wording, MSG_OBJECTS_ELSEWHERE, name, problem->text));
     }
 }
 
@@ -320,7 +319,7 @@ static void check_season(struct attempt *attempt, enum visitor visitor)
         catalogue_menu_of_day(&studio->catalogue, studio->station, visitor, attempt->wording.today);
     if (menu != NULL && menu->until != 0) {
         add_problem(attempt, CONTENT_WARNING, OBJECT_PATH_HOMES,
-                    SAY(attempt, MSG_OBJECTS_SEASON_IS_ON,
+                    say(&attempt->wording, MSG_OBJECTS_SEASON_IS_ON,
                         words_of_day(&attempt->wording, menu->until),
                         text_in(menu->name, attempt->wording.lang)));
     }

@@ -4,6 +4,7 @@
 #include "core/content/diff/shared.h"
 #include "core/content/facts/team_choices.h"
 #include "core/i18n/msg/editor.h"
+#include "core/i18n/say.h"
 #include "features/studio/object_scope.h"
 #include "features/studio/objects_private.h"
 #include "features/studio/page_photo.h"
@@ -25,9 +26,6 @@ struct retiring {
     size_t users_len;
     bool is_declining; /* A shared form goes at this station alone. */
 };
-
-#define SAY(retiring, ...)                                                                         \
-    text_fmt((retiring)->wording.arena, (retiring)->wording.lang, __VA_ARGS__)
 
 static void add_once(struct sentences *sentences, const char *sentence)
 {
@@ -58,12 +56,13 @@ static void list_released(struct retiring *retiring)
         if ((edit_is_for_heads(studio->features, &edit) && studio->member.role != MEMBER_HEAD) ||
             (edit_station(studio->copy, &edit)[0] == '\0' && !studio->may_edit_shared)) {
             add_once(&retiring->obstacles,
-                     SAY(retiring, MSG_OBJECTS_USED_BY_LOCKED,
+                     say(&retiring->wording, MSG_OBJECTS_USED_BY_LOCKED,
                          name_holder(retiring, edit.thing.kind, edit.thing.id)));
         } else {
-            add_once(&retiring->also, words.where[0] != '\0' ? SAY(retiring, MSG_OBJECTS_ELSEWHERE,
-                                                                   words.where, words.what)
-                                                             : words.what);
+            add_once(&retiring->also,
+                     words.where[0] != '\0'
+                         ? say(&retiring->wording, MSG_OBJECTS_ELSEWHERE, words.where, words.what)
+                         : words.what);
         }
     }
 }
@@ -76,7 +75,7 @@ static void add_user(struct retiring *retiring, const struct content_problem *er
     size_t n = retiring->obstacles.n;
     struct object_entry entry;
     kind = kind == CONTENT_JOT ? CONTENT_REQUEST : kind;
-    add_once(&retiring->obstacles, SAY(retiring, MSG_OBJECTS_USED_BY, name));
+    add_once(&retiring->obstacles, say(&retiring->wording, MSG_OBJECTS_USED_BY, name));
     if (retiring->obstacles.n > n &&
         objects_find(retiring->studio, kind, error->id, wording->lang, wording->arena, &entry) &&
         entry.may_edit) {
@@ -139,7 +138,8 @@ static void list_errors(struct retiring *retiring)
         if (str_equal(error->target, retiring->thing.id)) {
             add_user(retiring, error, name);
         } else if (!objects_has_error(studio, error, wording->lang)) {
-            add_once(&retiring->obstacles, SAY(retiring, MSG_OBJECTS_ELSEWHERE, name, error->text));
+            add_once(&retiring->obstacles,
+                     say(&retiring->wording, MSG_OBJECTS_ELSEWHERE, name, error->text));
         }
     }
     add_once(&retiring->obstacles,
@@ -154,7 +154,7 @@ static void list_left_by_wall(struct retiring *retiring)
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         const char *id = json_string_value(json_object_get(wall, kinds[i]));
         if (id != NULL && copy_object(retiring->after, kinds[i], id) != NULL) {
-            add_once(&retiring->also, SAY(retiring, MSG_OBJECTS_STAYS_WITHOUT_WALL,
+            add_once(&retiring->also, say(&retiring->wording, MSG_OBJECTS_STAYS_WITHOUT_WALL,
                                           name_holder(retiring, kinds[i], id)));
         }
     }

@@ -5,6 +5,7 @@
 #include "core/i18n/msg/common.h"
 #include "core/i18n/msg/setup.h"
 #include "core/i18n/msg/studio.h"
+#include "core/i18n/say.h"
 #include "features/studio/objects.h"
 
 enum { QUOTED_MAX = 120 };
@@ -61,7 +62,7 @@ static void put_warning(struct maker *maker, const struct stale_detail *one, con
 {
     maker_put_note(
         maker, OUTLINE_CAUTION,
-        TF(maker, MSG_FACTS_OLD_DETAIL, words_brief(&maker->wording, one->text, QUOTED_MAX)),
+        say(maker, MSG_FACTS_OLD_DETAIL, words_brief(&maker->wording, one->text, QUOTED_MAX)),
         where);
 }
 
@@ -94,7 +95,7 @@ static void put_waiting(struct maker *maker, const char *waiting, enum msg state
                         FORMAT(maker, "%s · %s",
                                words_with_kind(&maker->wording, one->object.kind,
                                                copy_holder(later, &one->object)),
-                               T(maker, state)));
+                               say(maker, state)));
         }
     }
     json_decref(later);
@@ -152,7 +153,7 @@ static void put_offers(struct maker *maker, const struct stale_detail *all,
                       (struct outline_part){
                           .kind = OUTLINE_CHOICE,
                           .id = former > 0 ? FORMAT(maker, "%s.%d", id, former) : id,
-                          .label = T(maker, MSG_FACTS_REPLACE),
+                          .label = say(maker, MSG_FACTS_REPLACE),
                           .line = mended,
                           .deed = DEED(maker, .run = replace, .thing = *object, .number = former)});
         }

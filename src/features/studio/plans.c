@@ -6,6 +6,7 @@
 #include "base/str.h"
 #include "core/content/diff/edit_merge.h"
 #include "core/i18n/msg/studio.h"
+#include "core/i18n/say.h"
 #include "features/publishing/leftover.h"
 #include "features/publishing/turn.h"
 #include "features/studio/pages.h"
@@ -109,12 +110,12 @@ static void put_failure(struct maker *maker, const json_t *failure)
     const char *day = words_of_day(&maker->wording, day_of_instant(row_int(failure, "at") - ends));
     const char *label = NULL;
     if (name[0] == '\0') {
-        label = TF(maker, ends ? MSG_PLANS_OWN_END : MSG_PLANS_OWN_START, day);
+        label = say(maker, ends ? MSG_PLANS_OWN_END : MSG_PLANS_OWN_START, day);
     } else {
-        label = TF(maker, ends ? MSG_PLANS_END : MSG_PLANS_START, name, day);
+        label = say(maker, ends ? MSG_PLANS_END : MSG_PLANS_START, name, day);
     }
     maker_put_note(maker, OUTLINE_CAUTION, label,
-                   TF(maker, MSG_PLANS_FAILS, words_of_edit(&maker->wording, &edit).what));
+                   say(maker, MSG_PLANS_FAILS, words_of_edit(&maker->wording, &edit).what));
 }
 
 /* A planned timetable or removal takes place whatever the draft has changed. */
@@ -132,8 +133,8 @@ static void put_overrides(struct maker *maker, const struct publication_row *pla
         if (prevails && !merge_is_same(before, after) && !merge_is_same(after, edit.now)) {
             edit.was = after;
             maker_put_note(maker, OUTLINE_CAUTION,
-                           TF(maker, MSG_PLANS_OVERRIDES, plan->name,
-                              words_of_day(&maker->wording, day_of_instant(plan->starts_at))),
+                           say(maker, MSG_PLANS_OVERRIDES, plan->name,
+                               words_of_day(&maker->wording, day_of_instant(plan->starts_at))),
                            maker_keep(maker, words_of_edit(&maker->wording, &edit).what));
         }
         json_decref(before);

@@ -3,6 +3,7 @@
 #include "core/fleet/name.h"
 #include "core/i18n/msg/editor.h"
 #include "core/i18n/msg/studio.h"
+#include "core/i18n/say.h"
 #include "features/studio/pages.h"
 
 static void take_draft(struct doing *doing, const struct studio_deed *deed)
@@ -14,7 +15,7 @@ static void take_draft(struct doing *doing, const struct studio_deed *deed)
     studio_take(doing->studio, draft->edits, draft->id);
     if (!draft->is_orphan) {
         studio_say(doing->studio, OUTLINE_INFO,
-                   TF(doing, MSG_DRAFTS_OF_OTHERS_COPIED, draft->name));
+                   say(doing, MSG_DRAFTS_OF_OTHERS_COPIED, draft->name));
     }
     doing->next = STUDIO_REVIEW;
 }
@@ -49,7 +50,7 @@ static void put_own_drafts(struct maker *maker)
             continue;
         }
         if (maker->page.n == first) {
-            maker_put_heading(maker, T(maker, MSG_STUDIO_OTHER_DRAFTS));
+            maker_put_heading(maker, say(maker, MSG_STUDIO_OTHER_DRAFTS));
         }
         json_auto_t *edits = json_loads(one->edits, 0, NULL);
         const char *what =
@@ -57,12 +58,12 @@ static void put_own_drafts(struct maker *maker)
         maker_put(maker, (struct outline_part){
                              .kind = OUTLINE_ROW,
                              .label = what != NULL ? maker_keep(maker, what)
-                                                   : T(maker, MSG_STUDIO_OWN_DRAFT),
+                                                   : say(maker, MSG_STUDIO_OWN_DRAFT),
                              .line = text_moment(maker->arena, maker->lang, one->at, studio->now)});
         maker_put(maker,
                   (struct outline_part){.kind = OUTLINE_BUTTON,
                                         .id = FORMAT(maker, "open.%s", one->key),
-                                        .label = T(maker, MSG_EDITOR_TO_REVIEW),
+                                        .label = say(maker, MSG_EDITOR_TO_REVIEW),
                                         .deed = DEED(maker, .run = open_draft, .word = one->key)});
     }
 }
@@ -80,27 +81,28 @@ void records_put_drafts(struct maker *maker)
             continue;
         }
         if (!has_heading) {
-            maker_put_heading(maker, T(maker, MSG_STUDIO_DRAFTS));
+            maker_put_heading(maker, say(maker, MSG_STUDIO_DRAFTS));
         }
         has_heading = true;
         bool may = may_publish(studio, draft);
         const char *when = text_moment(maker->arena, maker->lang, draft->at, studio->now);
-        maker_put(maker, (struct outline_part){
-                             .kind = OUTLINE_ROW,
-                             .label = TF(maker, MSG_STUDIO_DRAFT_OF, draft->name,
-                                         is_here ? T(maker, MSG_STUDIO_HERE)
-                                                 : kiosk_name_say(maker->arena, maker->lang,
-                                                                  draft->kiosk, draft->given_name)),
-                             .line = may ? when
-                                         : FORMAT(maker, "%s · %s", when,
-                                                  T(maker, MSG_DRAFTS_OF_OTHERS_NOT_YOURS))});
+        maker_put(maker,
+                  (struct outline_part){
+                      .kind = OUTLINE_ROW,
+                      .label = say(maker, MSG_STUDIO_DRAFT_OF, draft->name,
+                                   is_here ? say(maker, MSG_STUDIO_HERE)
+                                           : kiosk_name_say(maker->arena, maker->lang, draft->kiosk,
+                                                            draft->given_name)),
+                      .line = may ? when
+                                  : FORMAT(maker, "%s · %s", when,
+                                           say(maker, MSG_DRAFTS_OF_OTHERS_NOT_YOURS))});
         if (is_here && may) {
             maker_put(maker, (struct outline_part){
                                  .kind = OUTLINE_BUTTON,
                                  .id = FORMAT(maker, "take.%.40s%s",
                                               draft->key != NULL ? draft->member : draft->id,
                                               draft->key != NULL ? draft->key : ""),
-                                 .label = T(maker, MSG_STUDIO_TAKE),
+                                 .label = say(maker, MSG_STUDIO_TAKE),
                                  .deed = DEED(maker, .run = take_draft, .number = (int)i)});
         }
     }

@@ -5,6 +5,7 @@
 #include "core/content/catalogue/presence.h"
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/teams.h"
+#include "core/i18n/say.h"
 
 static void note_closures(struct survey *survey)
 {
@@ -31,7 +32,7 @@ static void note_former_phones(struct survey *survey)
         }
     }
     if (names != NULL) {
-        add_note(survey, SAY(survey, MSG_ROTA_OLD_NUMBER, names),
+        add_note(survey, say(survey, MSG_ROTA_OLD_NUMBER, names),
                  text_get(survey->lang, MSG_ROTA_OLD_NUMBER_LINE));
     }
 }
@@ -71,7 +72,7 @@ static void note_empty_duties(struct survey *survey)
             is_edited && duty->follows_hours ? find_empty_day(survey, station, duty) : 0;
         if (day != 0) {
             add_note(survey,
-                     SAY(survey, MSG_ROTA_NO_HOURS, text_in(duty->name, survey->lang),
+                     say(survey, MSG_ROTA_NO_HOURS, text_in(duty->name, survey->lang),
                          text_day(survey->arena, survey->lang, instant_of_day(day, 0))),
                      text_get(survey->lang, MSG_ROTA_NO_HOURS_LINE));
         }

@@ -15,8 +15,6 @@ struct survey {
     const struct impact_note **tail;
 };
 
-#define SAY(survey, ...) text_fmt((survey)->arena, (survey)->lang, __VA_ARGS__)
-
 static inline void add_note(struct survey *survey, const char *label, const char *line)
 {
     struct impact_note *note = arena_alloc(survey->arena, sizeof *note);

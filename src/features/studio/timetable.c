@@ -2,6 +2,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/i18n/msg/studio.h"
 #include "core/i18n/msg/timetable.h"
+#include "core/i18n/say.h"
 
 #include "base/str.h"
 #include "core/content/catalogue/catalogue_read.h"
@@ -69,38 +70,39 @@ void timetable_put_question(struct maker *maker)
     if (!timetable_is_edited(studio)) {
         return;
     }
-    maker_put_heading(maker, T(maker, MSG_TIMETABLE_FROM_WHEN));
+    maker_put_heading(maker, say(maker, MSG_TIMETABLE_FROM_WHEN));
     put_choice(maker,
                (struct outline_part){.id = "from.now",
-                                     .label = T(maker, MSG_TIMETABLE_NOW),
-                                     .line = T(maker, MSG_TIMETABLE_NOW_LINE),
+                                     .label = say(maker, MSG_TIMETABLE_NOW),
+                                     .line = say(maker, MSG_TIMETABLE_NOW_LINE),
                                      .deed = DEED(maker, .run = choose_first)},
                studio->first < tomorrow);
     put_choice(maker,
                (struct outline_part){.id = "from.tomorrow",
-                                     .label = T(maker, MSG_TIMETABLE_TOMORROW),
+                                     .label = say(maker, MSG_TIMETABLE_TOMORROW),
                                      .line = words_of_day(&maker->wording, tomorrow),
                                      .deed = DEED(maker, .run = choose_first, .number = tomorrow)},
                studio->first == tomorrow);
     put_choice(maker,
                (struct outline_part){.id = "first",
-                                     .label = T(maker, MSG_TIMETABLE_OTHER_DAY),
+                                     .label = say(maker, MSG_TIMETABLE_OTHER_DAY),
                                      .line = studio->first > tomorrow
                                                  ? words_of_day(&maker->wording, studio->first)
-                                                 : T(maker, MSG_TIMETABLE_OTHER_DAY_LINE),
+                                                 : say(maker, MSG_TIMETABLE_OTHER_DAY_LINE),
                                      .go = "when/first"},
                studio->first > tomorrow);
-    maker_put(maker, (struct outline_part){
-                         .kind = OUTLINE_ROW,
-                         .id = "last",
-                         .icon = "undo",
-                         .label = T(maker, MSG_STUDIO_LAST),
-                         .line = studio->last != 0 ? TF(maker, MSG_TIMETABLE_UNTIL_LINE,
-                                                        words_of_day(&maker->wording, studio->last))
-                                                   : T(maker, MSG_STUDIO_FOR_GOOD),
-                         .go = "when/last"});
+    maker_put(maker,
+              (struct outline_part){.kind = OUTLINE_ROW,
+                                    .id = "last",
+                                    .icon = "undo",
+                                    .label = say(maker, MSG_STUDIO_LAST),
+                                    .line = studio->last != 0
+                                                ? say(maker, MSG_TIMETABLE_UNTIL_LINE,
+                                                      words_of_day(&maker->wording, studio->last))
+                                                : say(maker, MSG_STUDIO_FOR_GOOD),
+                                    .go = "when/last"});
     if ((studio->first >= tomorrow || studio->last != 0) && has_other_objects(studio)) {
-        maker_put_note(maker, OUTLINE_INFO, T(maker, MSG_TIMETABLE_OTHERS_WAIT), NULL);
+        maker_put_note(maker, OUTLINE_INFO, say(maker, MSG_TIMETABLE_OTHERS_WAIT), NULL);
     }
 }
 
@@ -191,7 +193,7 @@ static void toggle_closed(struct doing *doing, const struct studio_deed *deed)
     bool is_extra = days_contain(days->also, days->also_len, deed->number);
     struct session_walk walk = timetable_walk(&studio->catalogue, room, deed->number, deed->number);
     if (!is_closed && !timetable_next(&walk)) {
-        studio_say(studio, OUTLINE_INFO, T(doing, MSG_TIMETABLE_CLOSED_ANYWAY));
+        studio_say(studio, OUTLINE_INFO, say(doing, MSG_TIMETABLE_CLOSED_ANYWAY));
         return;
     }
     json_t *after = json_copy(studio->copy);
@@ -215,7 +217,7 @@ static const char *say_closed(struct maker *maker, const struct series *room)
         }
     }
     return n > 0
-               ? TF(maker, MSG_TIMETABLE_CLOSED_ON, text_join(maker->arena, maker->lang, words, n))
+               ? say(maker, MSG_TIMETABLE_CLOSED_ON, text_join(maker->arena, maker->lang, words, n))
                : text_in(room->facts.when, maker->lang);
 }
 
@@ -226,13 +228,14 @@ static void put_rooms(struct maker *maker)
         const struct series *room = &catalogue->rooms[i];
         struct thing thing = {"room", room->id, "", ""};
         bool may = maker_may(maker, &thing);
-        maker_put(maker, (struct outline_part){
-                             .kind = OUTLINE_ROW,
-                             .id = FORMAT(maker, "item.%s", room->id),
-                             .icon = room->icon,
-                             .label = text_in(room->name, maker->lang),
-                             .line = may ? say_closed(maker, room) : T(maker, MSG_STUDIO_IS_SHARED),
-                             .go = may ? path_make(maker->arena, "close", &thing, "") : NULL});
+        maker_put(maker,
+                  (struct outline_part){
+                      .kind = OUTLINE_ROW,
+                      .id = FORMAT(maker, "item.%s", room->id),
+                      .icon = room->icon,
+                      .label = text_in(room->name, maker->lang),
+                      .line = may ? say_closed(maker, room) : say(maker, MSG_STUDIO_IS_SHARED),
+                      .go = may ? path_make(maker->arena, "close", &thing, "") : NULL});
     }
 }
 
@@ -246,9 +249,9 @@ bool studio_make_close(struct maker *maker)
         return false;
     }
     maker->page.title =
-        room != NULL ? text_in(room->name, maker->lang) : T(maker, MSG_TIMETABLE_CLOSE);
+        room != NULL ? text_in(room->name, maker->lang) : say(maker, MSG_TIMETABLE_CLOSE);
     maker->page.line =
-        T(maker, room != NULL ? MSG_TIMETABLE_CLOSE_DAYS : MSG_TIMETABLE_CLOSE_WHICH);
+        say(maker, room != NULL ? MSG_TIMETABLE_CLOSE_DAYS : MSG_TIMETABLE_CLOSE_WHICH);
     maker_put_news(maker);
     if (room == NULL) {
         put_rooms(maker);
@@ -268,8 +271,8 @@ void timetable_put_close_link(struct maker *maker)
         maker_put(maker, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "close",
                                                .icon = "lock",
-                                               .label = T(maker, MSG_TIMETABLE_CLOSE),
-                                               .line = T(maker, MSG_TIMETABLE_CLOSE_LINE),
+                                               .label = say(maker, MSG_TIMETABLE_CLOSE),
+                                               .line = say(maker, MSG_TIMETABLE_CLOSE_LINE),
                                                .go = "close"});
     }
 }

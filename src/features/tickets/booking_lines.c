@@ -10,6 +10,7 @@
 #include "core/i18n/msg/phone.h"
 #include "core/i18n/msg/tickets.h"
 #include "core/i18n/msg/timetable.h"
+#include "core/i18n/say.h"
 #include "features/tickets/builder.h"
 
 const char *ticket_say_use(struct arena *arena, enum lang lang, const struct series *room,
@@ -47,7 +48,7 @@ static void set_state(struct ticket_builder *b)
     const char *words = booking_say(
         b->lang, is_offered && b->reading->is_pending ? BOOKING_STATUS_PROVISIONAL : b->booking);
     if (find_note(b->view, op_kind_word(OP_COLLECT)) != NULL) {
-        b->out->state = SAY(b, MSG_NAMED_OUT);
+        b->out->state = say(b, MSG_NAMED_OUT);
     } else {
         b->out->state = words != NULL ? words : b->view->state;
     }
@@ -61,8 +62,7 @@ static void set_state(struct ticket_builder *b)
     }
     b->out->icon = b->booking == BOOKING_STATUS_OVER ? "calendar" : icons[b->out->tone];
     if (b->view->rank > 0 && b->out->is_open) {
-        b->out->remark =
-            SAY_WITH(b, MSG_RESULT_WAITING_PLACE, text_number(b->arena, b->view->rank));
+        b->out->remark = say(b, MSG_RESULT_WAITING_PLACE, b->view->rank);
     }
 }
 
@@ -75,8 +75,8 @@ static void add_offer(struct ticket_builder *b)
         by = b->view->starts_at;
         words = by <= b->now ? MSG_OFFER_LATE : MSG_OFFER_SAY;
     }
-    const char *line = SAY_WITH(b, words, ticket_say_time(b, by, 0));
-    ticket_add_notice(b, TICKET_WARNING, "calendar", SAY(b, MSG_OFFER_TITLE), line);
+    const char *line = say(b, words, ticket_say_time(b, by, 0));
+    ticket_add_notice(b, TICKET_WARNING, "calendar", say(b, MSG_OFFER_TITLE), line);
 }
 
 /* A reason could reveal what a confidential booking is for. */
@@ -97,7 +97,7 @@ static void add_changes(struct ticket_builder *b)
         was = find_note(view, "resized");
     }
     if (was != NULL && !str_equal(was, text_span(b->arena, view->starts_at, view->ends_at))) {
-        ticket_add_notice(b, TICKET_WARNING, "alert", SAY_WITH(b, MSG_TICKET_MOVED, was), why);
+        ticket_add_notice(b, TICKET_WARNING, "alert", say(b, MSG_TICKET_MOVED, was), why);
         why = NULL;
     }
     struct session_plan plan;
@@ -105,8 +105,8 @@ static void add_changes(struct ticket_builder *b)
         (plan.is_elsewhere || find_note(view, "relocated") != NULL)) {
         /* A typed number is told the new place too, so that nobody goes to the old one. */
         const char *words = plan.series->is_confidential
-                                ? SAY(b, MSG_SESSIONS_ELSEWHERE)
-                                : SAY_WITH(b, MSG_SESSIONS_RELOCATED, text_in(plan.where, b->lang));
+                                ? say(b, MSG_SESSIONS_ELSEWHERE)
+                                : say(b, MSG_SESSIONS_RELOCATED, text_in(plan.where, b->lang));
         ticket_add_notice(b, TICKET_WARNING, "pin", words, why);
     }
 }
@@ -125,12 +125,12 @@ static void add_facts(struct ticket_builder *b)
     }
     instant until = has_turn ? 0 : view->ends_at;
     ticket_add_line(b, (struct ticket_line){
-                           LINE_TIME, "calendar", SAY(b, label),
+                           LINE_TIME, "calendar", say(b, label),
                            at == 0 ? text_day(b->arena, b->lang, view->starts_at)
                                    : ticket_say_time(b, at, until),
                            .left = is_ahead ? text_left(b->arena, b->lang, at, b->now) : NULL});
     if (at == 0 && b->out->is_open) {
-        ticket_add_notice(b, TICKET_PLAIN, "clock", SAY(b, MSG_OWN_TIME_OPEN),
+        ticket_add_notice(b, TICKET_PLAIN, "clock", say(b, MSG_OWN_TIME_OPEN),
                           own_time_say_open(BOOKED_TIME(view), b->lang, b->arena));
     }
     const char *use =
@@ -142,8 +142,7 @@ static void add_facts(struct ticket_builder *b)
     bool is_whole_room = series != NULL && series->is_room && series->bookable.capacity == 1;
     if (use == NULL && (view->guests > 0 || !is_whole_room)) {
         const char *people = text_number(b->arena, view->guests > 0 ? view->guests : view->seats);
-        ticket_add_fact(b, LINE_SUMMARY, "users", MSG_PAGE_SEATS,
-                        SAY_WITH(b, MSG_PAGE_SEATS_N, people));
+        ticket_add_fact(b, LINE_SUMMARY, "users", MSG_PAGE_SEATS, say(b, MSG_PAGE_SEATS_N, people));
     }
 }
 
@@ -164,8 +163,8 @@ void ticket_build_booking(struct ticket_builder *b)
         const struct notice *notice =
             catalogue_find_session_notice(b->reading->catalogue, view->session);
         const char *why = notice != NULL ? say_reason(b, notice->title) : NULL;
-        ticket_add_notice(b, TICKET_BAD, "alert", SAY(b, MSG_TICKET_CALLED_OFF),
-                          why != NULL ? why : SAY(b, MSG_TICKET_CALLED_OFF_HINT));
+        ticket_add_notice(b, TICKET_BAD, "alert", say(b, MSG_TICKET_CALLED_OFF),
+                          why != NULL ? why : say(b, MSG_TICKET_CALLED_OFF_HINT));
     } else if (booking_is_current(b->booking) && view->ends_at > b->now) {
         add_changes(b);
     }

@@ -5,6 +5,7 @@
 #include <assert.h>
 
 #include "core/domain/booking_status.h"
+#include "core/i18n/say.h"
 #include "features/tickets/description.h"
 
 struct ticket_builder {
@@ -23,9 +24,6 @@ struct ticket_builder {
     enum booking_status booking;
 };
 
-#define SAY(b, msg) text_get((b)->lang, (msg))
-#define SAY_WITH(b, msg, ...) text_fmt((b)->arena, (b)->lang, (msg), __VA_ARGS__)
-
 static inline void ticket_add_line(struct ticket_builder *b, struct ticket_line line)
 {
     assert(b->out->lines_n < TICKET_LINES_MAX);
@@ -36,7 +34,7 @@ static inline void ticket_add_fact(struct ticket_builder *b, enum ticket_role ro
                                    const char *icon, enum msg label, const char *value)
 {
     if (value != NULL && value[0] != '\0') {
-        ticket_add_line(b, (struct ticket_line){role, icon, SAY(b, label), .value = value});
+        ticket_add_line(b, (struct ticket_line){role, icon, say(b, label), .value = value});
     }
 }
 

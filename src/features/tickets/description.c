@@ -8,6 +8,7 @@
 #include "core/content/catalogue/timetable.h"
 #include "core/i18n/msg/phone.h"
 #include "core/i18n/msg/tickets.h"
+#include "core/i18n/say.h"
 #include "features/tickets/builder.h"
 #include "features/wall/course.h"
 
@@ -81,7 +82,7 @@ static void add_guide(struct ticket_builder *b, const struct facts *facts)
                         own_time_say_arrival(series, at, b->now, b->lang, b->arena));
     }
     if (series != NULL && series->is_collected) {
-        ticket_add_fact(b, LINE_GUIDE, "users", MSG_SLIP_COLLECTING, SAY(b, MSG_SLIP_COLLECTED));
+        ticket_add_fact(b, LINE_GUIDE, "users", MSG_SLIP_COLLECTING, say(b, MSG_SLIP_COLLECTED));
     }
 }
 
@@ -107,13 +108,13 @@ static const char *say_usual_next(const struct ticket_builder *b)
         return NULL;
     }
     if (!is_request && b->booking == BOOKING_STATUS_WAITING && !b->view->has_phone) {
-        return SAY(b, MSG_PAGE_WAITING_WITHOUT_PHONE);
+        return say(b, MSG_PAGE_WAITING_WITHOUT_PHONE);
     }
     for (size_t i = b->view->events_len;
          !is_request && b->booking == BOOKING_STATUS_CHECKED_IN && i > 0; i--) {
         if (str_equal(b->view->events[i - 1].kind, op_kind_word(OP_CHECK_IN))) {
-            return SAY_WITH(b, MSG_PAGE_BOOKING_CHECKED_IN_AT,
-                            ticket_say_time(b, b->view->events[i - 1].at, 0));
+            return say(b, MSG_PAGE_BOOKING_CHECKED_IN_AT,
+                       ticket_say_time(b, b->view->events[i - 1].at, 0));
         }
     }
     const char *state =

@@ -14,6 +14,7 @@
 #include "core/i18n/msg/visits.h"
 #include "core/i18n/passed_words.h"
 #include "core/i18n/phrase.h"
+#include "core/i18n/say.h"
 #include "core/store/records/promised.h"
 #include "features/tickets/builder.h"
 #include "features/tickets/timeliness.h"
@@ -179,10 +180,10 @@ static void set_mark(struct ticket_builder *b)
     b->out->icon = icons[mark];
     b->out->tone = tones[mark];
     if (mark == MARK_RED && status->role == REQUEST_ROLE_CLAIM) {
-        b->out->remark = SAY(b, MSG_WALL_CLAIM_OVERDUE);
+        b->out->remark = say(b, MSG_WALL_CLAIM_OVERDUE);
     } else if (mark == MARK_RED ||
                (mark == MARK_YELLOW && !status->is_unrated && !b->reading->is_kept)) {
-        b->out->remark = SAY(b, mark == MARK_RED ? MSG_TICKET_OVERDUE : MSG_MARK_YELLOW);
+        b->out->remark = say(b, mark == MARK_RED ? MSG_TICKET_OVERDUE : MSG_MARK_YELLOW);
     }
 }
 
@@ -200,10 +201,10 @@ static const char *say_next(const struct ticket_builder *b, const struct wording
     const struct ticket_view *view = b->view;
     const struct request_status *status = &view->status;
     if (status->is_following && status->state == REQUEST_WITHDRAWN) {
-        return SAY(b, MSG_WALL_UNFOLLOWED_LINE);
+        return say(b, MSG_WALL_UNFOLLOWED_LINE);
     }
     if (status->is_confirmation_noted) {
-        return SAY(b, MSG_CALLER_TOLD);
+        return say(b, MSG_CALLER_TOLD);
     }
     if (is_answered(b)) {
         return "";
@@ -212,14 +213,14 @@ static const char *say_next(const struct ticket_builder *b, const struct wording
         return text_in(own->line, b->lang);
     }
     if (status->is_following && b->reading->audience == READER_NUMBER) {
-        return SAY(b, MSG_WORDING_FOOTER);
+        return say(b, MSG_WORDING_FOOTER);
     }
     if (status->is_claim_over && status->state == REQUEST_REFUSED) {
-        return SAY(b, MSG_PHONES_CLAIM_ENDED_HINT);
+        return say(b, MSG_PHONES_CLAIM_ENDED_HINT);
     }
     bool is_back = b->shows_history && status->state == REQUEST_TAKEN && view->events_len > 0 &&
                    str_equal(view->events[view->events_len - 1].kind, JOB_EVENT_BACK);
-    return is_back ? SAY(b, MSG_PASSED_TOLD_BACK) : NULL;
+    return is_back ? say(b, MSG_PASSED_TOLD_BACK) : NULL;
 }
 
 static void add_party(struct ticket_builder *b)
@@ -265,11 +266,11 @@ static void add_visit(struct ticket_builder *b)
     if (has_slip && view->door_word[0] != '\0' && !view->is_word_sealed) {
         ticket_add_fact(b, LINE_SECRET, "key", MSG_TICKET_DOOR_WORD,
                         door_word_in(b->arena, b->lang, view->door_word));
-        ticket_add_notice(b, TICKET_WARNING, "shield", SAY(b, MSG_TICKET_DOOR_WORD_HINT), NULL);
+        ticket_add_notice(b, TICKET_WARNING, "shield", say(b, MSG_TICKET_DOOR_WORD_HINT), NULL);
     } else if (!b->reading->is_kept) {
         enum msg how =
             has_slip && view->is_word_sealed ? MSG_SLIP_CODE_WORD_WAITS : MSG_TICKET_DOOR_WORD_SCAN;
-        ticket_add_notice(b, TICKET_INFO, "key", SAY(b, how), NULL);
+        ticket_add_notice(b, TICKET_INFO, "key", say(b, how), NULL);
     }
 }
 
@@ -278,8 +279,8 @@ static void add_outcome(struct ticket_builder *b, instant due_at, instant at, en
 {
     bool is_late = request_is_late(due_at, at);
     ticket_add_notice(b, is_late ? TICKET_WARNING : TICKET_GOOD, "clock",
-                      SAY(b, is_late ? late : in_time),
-                      SAY_WITH(b, line, ticket_say_time(b, due_at, 0), ticket_say_time(b, at, 0)));
+                      say(b, is_late ? late : in_time),
+                      say(b, line, ticket_say_time(b, due_at, 0), ticket_say_time(b, at, 0)));
 }
 
 static void add_arrival(struct ticket_builder *b, instant due_at, instant at)
@@ -318,11 +319,11 @@ static void add_due(struct ticket_builder *b)
     } else if (time.deadline != 0) {
         instant due_at = find_due(b);
         const char *left = b->out->tone == TICKET_BAD
-                               ? SAY(b, MSG_MARK_RED)
+                               ? say(b, MSG_MARK_RED)
                                : text_left(b->arena, b->lang, due_at, b->now);
         ticket_add_line(
-            b, (struct ticket_line){LINE_TIME, "clock", SAY(b, MSG_RESULT_DUE),
-                                    SAY_WITH(b, MSG_DAY_BEFORE, ticket_say_time(b, due_at, 0)),
+            b, (struct ticket_line){LINE_TIME, "clock", say(b, MSG_RESULT_DUE),
+                                    say(b, MSG_DAY_BEFORE, ticket_say_time(b, due_at, 0)),
                                     .promise = due_at == view->due_at ? say_promise(b) : NULL,
                                     .left = left[0] != '\0' ? left : NULL});
     }
@@ -360,7 +361,7 @@ void ticket_build_request(struct ticket_builder *b)
     b->out->is_answered = is_answered(b);
     b->out->is_reworded = own != NULL;
     if (b->out->is_answered) {
-        b->out->state = SAY(b, MSG_TICKET_REPLIED);
+        b->out->state = say(b, MSG_TICKET_REPLIED);
     } else if (own != NULL) {
         b->out->state = text_in(own->name, b->lang);
     } else {
@@ -388,6 +389,6 @@ void ticket_build_request(struct ticket_builder *b)
     if (b->reading->audience >= READER_SLIP && rating >= 1 && rating <= TICKET_RATINGS) {
         ticket_add_fact(b, LINE_FACT, ticket_find_face(rating),
                         status->noted_rating != 0 ? MSG_CALLER_YOUR_RATING : MSG_PHONES_YOUR_RATING,
-                        SAY(b, (enum msg)(MSG_RATING_1 + rating - 1)));
+                        say(b, (enum msg)(MSG_RATING_1 + rating - 1)));
     }
 }

@@ -9,6 +9,7 @@
 #include "core/i18n/msg/staff.h"
 #include "core/i18n/msg/tickets.h"
 #include "core/i18n/phrase.h"
+#include "core/i18n/say.h"
 #include "features/tickets/builder.h"
 #include "features/wall/content.h"
 
@@ -81,7 +82,7 @@ static const char *name_event(const struct ticket_builder *b, const struct ticke
         return helped;
     }
     if (b->had_job && str_equal(event->kind, op_kind_word(OP_TAKE))) {
-        return SAY(b, MSG_PASSED_STEP_TAKEN); /* A party accepts too, so this names the station. */
+        return say(b, MSG_PASSED_STEP_TAKEN); /* A party accepts too, so this names the station. */
     }
     const struct wording_step *own = wording_find_event(b->wording, event->kind);
     const char *name =
@@ -100,10 +101,10 @@ static const char *say_note(const struct ticket_builder *b, const struct ticket_
     }
     /* A phone folds the history away. Anybody may find a slip, so her words are not repeated. */
     if (b->reading->is_kept && find_rule(event)->topic == TOPIC_WORDS) {
-        return SAY(b, MSG_ADDITION_DONE);
+        return say(b, MSG_ADDITION_DONE);
     }
     if (event->is_sealed) {
-        return SAY(b, MSG_SLIP_CODE_REPLY_WAITS);
+        return say(b, MSG_SLIP_CODE_REPLY_WAITS);
     }
     if ((is_rebook || str_equal(event->kind, "moved")) && minute_read(event->note, &was_at)) {
         /* Beside an earlier step's date, "today" would be read as that day. */
@@ -111,10 +112,10 @@ static const char *say_note(const struct ticket_builder *b, const struct ticket_
                               ? ticket_say_time(b, was_at, 0)
                               : arena_printf(b->arena, "%s %s", text_day(b->arena, b->lang, was_at),
                                              text_clock(b->arena, was_at));
-        return SAY_WITH(b, MSG_TICKET_WAS_AT, was);
+        return say(b, MSG_TICKET_WAS_AT, was);
     }
     if ((is_rebook || str_equal(event->kind, "resized")) && event->note[0] != '\0') {
-        return SAY_WITH(b, is_rebook ? MSG_REBOOK_PARTY_WAS : MSG_TICKET_WAS_AT, event->note);
+        return say(b, is_rebook ? MSG_REBOOK_PARTY_WAS : MSG_TICKET_WAS_AT, event->note);
     }
     return wall_translate(b->reading->catalogue, b->arena, b->lang, event->note);
 }
@@ -148,8 +149,7 @@ void ticket_build_history(struct ticket_builder *b)
         }
     }
     /* A room that is booked as a whole has one seat, so "1 person" could be untrue. */
-    const char *party =
-        seats > 1 ? SAY_WITH(b, MSG_SESSION_PARTY_COUNT, text_number(b->arena, seats)) : "";
+    const char *party = seats > 1 ? say(b, MSG_SESSION_PARTY_COUNT, seats) : "";
     steps[first] =
         (struct ticket_step){text_word(b->lang, "event", made), party, .at = view->created_at};
     b->out->history = steps + first;
@@ -165,7 +165,7 @@ static struct ticket_step *add_step(struct ticket_builder *b, const char *event,
     const struct wording_step *own = wording_find_event(b->wording, event);
     struct ticket_step *step = &b->out->progress[b->out->progress_n++];
     enum msg usual_name = is_reached ? done : ahead;
-    *step = (struct ticket_step){own != NULL ? text_in(own->name, b->lang) : SAY(b, usual_name), "",
+    *step = (struct ticket_step){own != NULL ? text_in(own->name, b->lang) : say(b, usual_name), "",
                                  .is_own = own != NULL};
     for (size_t i = 0; is_reached && i < b->view->events_len; i++) {
         const struct ticket_event *one = &b->view->events[i];

@@ -8,6 +8,7 @@
 #include "core/crypto/ticket.h"
 #include "core/i18n/msg/events.h"
 #include "core/i18n/msg/phone.h"
+#include "core/i18n/say.h"
 #include "core/pages/ledger.h"
 #include "core/store/mechanism.h"
 #include "features/requests/jot.h"
@@ -73,7 +74,7 @@ static void add_events(struct ledger_call *call, const struct station *station)
             continue;
         }
         if (listed++ == 0) {
-            ledger_heading(call, LT(call, MSG_ANNOUNCE_EVENTS));
+            ledger_heading(call, say(call, MSG_ANNOUNCE_EVENTS));
         }
         const char *when =
             arena_strndup(call->arena, told.facts[0].value, strcspn(told.facts[0].value, "\n"));
@@ -113,21 +114,21 @@ static bool show(struct ledger_call *call)
         return false;
     }
     const char *home = station_page_link_home(call->store, call->station, call->arena);
-    ledger_title(call, LT(call, MSG_STATION_LINKS_TITLE), LT(call, MSG_STATION_LINKS_LINE));
+    ledger_title(call, say(call, MSG_STATION_LINKS_TITLE), say(call, MSG_STATION_LINKS_LINE));
     if (home == NULL) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_STATION_LINKS_NO_ADDRESS), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_STATION_LINKS_NO_ADDRESS), NULL);
         add_events(call, station);
         return true;
     }
     char kiosk[KIOSK_ID_SIZE];
     if (!jot_find_kiosk(call->store, call->station, kiosk)) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_POSTER_NO_KIOSK), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_POSTER_NO_KIOSK), NULL);
     }
     enum code_supply codes = sent_codes_find_supply(call->store, call->station, call->now);
     if (station->confirms_phones && codes != CODES_READY) {
-        ledger_note(call, OUTLINE_CAUTION, LT(call, explain_no_codes(codes)), NULL);
+        ledger_note(call, OUTLINE_CAUTION, say(call, explain_no_codes(codes)), NULL);
     }
-    ledger_fact(call, LT(call, MSG_STATION_PAGE_HOME), home);
+    ledger_fact(call, say(call, MSG_STATION_PAGE_HOME), home);
     for (enum station_page page = 0; page < STATION_PAGE_WALLS; page++) {
         if (station_page_is_offered(station, page)) {
             ledger_fact(call, text_word(call->lang, "station_page", station_page_word(page)),
@@ -138,7 +139,7 @@ static bool show(struct ledger_call *call)
         add_walls(call, home);
     }
     if (station_page_is_offered(station, STATION_PAGE_ACTIVITIES) && codes != CODES_NO_CHANNEL) {
-        ledger_fact(call, LT(call, MSG_MINE_TITLE), LP(call, "%s/" STATION_MINE_WORD, home));
+        ledger_fact(call, say(call, MSG_MINE_TITLE), LP(call, "%s/" STATION_MINE_WORD, home));
     }
     add_events(call, station);
     return true;
@@ -150,8 +151,8 @@ static void offer(struct ledger_call *call)
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = LEDGER_WORD,
                                                .icon = "send",
-                                               .label = LT(call, MSG_STATION_LINKS_TITLE),
-                                               .line = LT(call, MSG_STATION_LINKS_LINE),
+                                               .label = say(call, MSG_STATION_LINKS_TITLE),
+                                               .line = say(call, MSG_STATION_LINKS_LINE),
                                                .go = LEDGER_WORD});
     }
 }

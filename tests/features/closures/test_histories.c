@@ -10,6 +10,7 @@
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/diff/copy.h"
 #include "core/i18n/msg/hall.h"
+#include "core/i18n/say.h"
 #include "core/pages/form.h"
 #include "features/closures/colleagues.h"
 #include "features/closures/model.h"
@@ -362,7 +363,7 @@ static void check_sentence(struct history *h, int slot)
     /* The page for calling staff says "wait here" unless the desk is empty. */
     CHECK_INT(written_find_desk(&h->app), is_there ? DESK_STAFFED : DESK_EMPTY);
     CHECK_STR(is_there ? said.title : said.line,
-              TF(&canvas, is_there ? MSG_CALL_STAFFED_UNTIL : MSG_CALL_EMPTY_UNTIL, moment));
+              say(&canvas, is_there ? MSG_CALL_STAFFED_UNTIL : MSG_CALL_EMPTY_UNTIL, moment));
 }
 
 static void check_phones(struct history *h, const struct station *station, int slot)

@@ -12,8 +12,7 @@
 #include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/setup.h"
 #include "core/i18n/opening_words.h"
-
-#define SAY(wording, msg, ...) text_fmt((wording)->arena, (wording)->lang, msg, __VA_ARGS__)
+#include "core/i18n/say.h"
 
 /* A key of a shape. An entry of a list has the key of the list and the rule of its entries. */
 struct slot {
@@ -204,19 +203,19 @@ static const char *say_entries(const struct wording *wording, struct slot slot, 
                 json_array_append(alone, entry);
             } else if (is_new && slot.rule->item->shape != NULL && !json_equal(other, entry)) {
                 words = join(wording, words,
-                             SAY(wording, MSG_EDIT_OF_TILE, name_entry(wording, entry),
+                             say(wording, MSG_EDIT_OF_TILE, name_entry(wording, entry),
                                  say_members(wording, slot.rule->item->shape, other, entry)));
             }
         }
         const char *names = say_parts(wording, slot, alone);
         if (names == NULL && json_array_size(alone) > 0) { /* they are only ids */
-            words = SAY(wording, MSG_EDIT_OTHERWISE, label);
+            words = say(wording, MSG_EDIT_OTHERWISE, label);
         } else if (names != NULL) {
             words = join(wording, words,
-                         SAY(wording, is_new ? MSG_EDIT_ADDED : MSG_EDIT_TAKEN, label, names));
+                         say(wording, is_new ? MSG_EDIT_ADDED : MSG_EDIT_TAKEN, label, names));
         }
     }
-    return words[0] != '\0' ? words : SAY(wording, MSG_EDIT_REORDERED, label);
+    return words[0] != '\0' ? words : say(wording, MSG_EDIT_REORDERED, label);
 }
 
 static const char *say_change(const struct wording *wording, struct slot slot, const json_t *was,
@@ -228,11 +227,11 @@ static const char *say_change(const struct wording *wording, struct slot slot, c
     }
     if (slot.rule->type == VALUE_OBJECT && was != NULL && now != NULL) {
         const char *words = say_members(wording, slot.rule->shape, was, now);
-        return words[0] != '\0' ? words : SAY(wording, MSG_EDIT_OTHERWISE, label);
+        return words[0] != '\0' ? words : say(wording, MSG_EDIT_OTHERWISE, label);
     }
     /* An uploaded picture is deleted when it is replaced, and its name tells nothing. */
     if (slot.rule->type == VALUE_REF && slot.rule->refs == KIND(PHOTO)) {
-        return SAY(wording, now != NULL ? MSG_EDIT_NEW_PICTURE : MSG_EDIT_NO_PICTURE, label);
+        return say(wording, now != NULL ? MSG_EDIT_NEW_PICTURE : MSG_EDIT_NO_PICTURE, label);
     }
     struct wording in = *wording;
     if (json_is_object(was) || json_is_object(now)) {
@@ -252,13 +251,13 @@ static const char *say_change(const struct wording *wording, struct slot slot, c
         to = words_quote_change(&in, now, was);
     }
     if (from == NULL || to == NULL || str_equal(from, to)) {
-        return SAY(wording, MSG_EDIT_OTHERWISE, label);
+        return say(wording, MSG_EDIT_OTHERWISE, label);
     }
     if (from[0] == '\0') {
-        return SAY(wording, MSG_EDIT_SET_NEW, label, to);
+        return say(wording, MSG_EDIT_SET_NEW, label, to);
     }
-    return to[0] == '\0' ? SAY(wording, MSG_EDIT_TAKEN, label, from)
-                         : SAY(wording, MSG_EDIT_SET, label, from, to);
+    return to[0] == '\0' ? say(wording, MSG_EDIT_TAKEN, label, from)
+                         : say(wording, MSG_EDIT_SET, label, from, to);
 }
 
 const char *describe_week(const struct wording *wording, const json_t *json)
@@ -268,7 +267,7 @@ const char *describe_week(const struct wording *wording, const json_t *json)
         return "";
     }
     const char *words = opening_say_week(wording->arena, wording->lang, &week);
-    return week.has_shifted_as_monday ? SAY(wording, MSG_HOURS_JOIN_KINDS, words,
+    return week.has_shifted_as_monday ? say(wording, MSG_HOURS_JOIN_KINDS, words,
                                             text_get(wording->lang, MSG_KEY_WEEK_SHIFTED_AS_MONDAY))
                                       : words;
 }
@@ -278,17 +277,17 @@ static const char *say_week_change(const struct wording *wording, const char *la
 {
     struct opening_week from, to;
     if (!week_read_json(was, &from) || !week_read_json(now, &to)) {
-        return SAY(wording, now != NULL ? MSG_EDIT_SET_NEW : MSG_EDIT_TAKEN, label,
+        return say(wording, now != NULL ? MSG_EDIT_SET_NEW : MSG_EDIT_TAKEN, label,
                    describe_week(wording, now != NULL ? now : was));
     }
     const char *words = opening_say_change(wording->arena, wording->lang, &from, &to);
     if (from.has_shifted_as_monday != to.has_shifted_as_monday) {
         words = join(
             wording, words,
-            SAY(wording, MSG_EDIT_SET_NEW, text_get(wording->lang, MSG_KEY_WEEK_SHIFTED_AS_MONDAY),
+            say(wording, MSG_EDIT_SET_NEW, text_get(wording->lang, MSG_KEY_WEEK_SHIFTED_AS_MONDAY),
                 text_get(wording->lang, to.has_shifted_as_monday ? MSG_EDIT_YES : MSG_EDIT_NO)));
     }
-    return words[0] != '\0' ? words : SAY(wording, MSG_EDIT_OTHERWISE, label);
+    return words[0] != '\0' ? words : say(wording, MSG_EDIT_OTHERWISE, label);
 }
 
 const char *describe_edit(const struct wording *wording, const struct editable_key *key,
@@ -299,7 +298,7 @@ const char *describe_edit(const struct wording *wording, const struct editable_k
     /* An earlier publication may have set the same value already. */
     const json_t *was = json_equal(edit->was, edit->now) ? NULL : edit->was;
     if (edit_is_shortened(edit)) {
-        return SAY(wording, MSG_EDIT_OTHERWISE, label_of(wording, slot));
+        return say(wording, MSG_EDIT_OTHERWISE, label_of(wording, slot));
     }
     if (slot.rule->shape == &week_shape) {
         return say_week_change(wording, label_of(wording, slot), was, edit->now);
@@ -383,10 +382,10 @@ static const char *say_in_full(const struct wording *wording, struct slot slot, 
         }
         if (one[0] != '\0' && !str_equal(one, name)) {
             words = join(wording, words,
-                         SAY(wording, MSG_CONTENT_UPDATE_MEMBER, label_of(wording, inner), one));
+                         say(wording, MSG_CONTENT_UPDATE_MEMBER, label_of(wording, inner), one));
         }
     }
-    return name[0] != '\0' && words[0] != '\0' ? SAY(wording, MSG_CONTENT_UPDATE_ENTRY, name, words)
+    return name[0] != '\0' && words[0] != '\0' ? say(wording, MSG_CONTENT_UPDATE_ENTRY, name, words)
                                                : join(wording, name, words);
 }
 
@@ -400,11 +399,11 @@ static void contrast_texts(struct contrasting *to, const char *place, const json
     const char *zh[] = {json_text_only(was, LANG_ZH), json_text_only(now, LANG_ZH)};
     const char *en[] = {json_text_only(was, LANG_EN), json_text_only(now, LANG_EN)};
     if (!str_equal(en[0], en[1]) && (is_english || str_equal(zh[0], zh[1]))) {
-        add_contrast(to, is_english ? place : SAY(wording, MSG_CONTENT_UPDATE_ENGLISH, place),
+        add_contrast(to, is_english ? place : say(wording, MSG_CONTENT_UPDATE_ENGLISH, place),
                      en[0], en[1]);
     }
     if (!str_equal(zh[0], zh[1])) {
-        add_contrast(to, is_english ? SAY(wording, MSG_CONTENT_UPDATE_CHINESE, place) : place,
+        add_contrast(to, is_english ? say(wording, MSG_CONTENT_UPDATE_CHINESE, place) : place,
                      zh[0], zh[1]);
     }
 }

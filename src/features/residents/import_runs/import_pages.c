@@ -8,6 +8,7 @@
 #include "core/i18n/msg/figures.h"
 #include "core/i18n/msg/privacy.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "core/store/envelopes/erasure.h"
 #include "core/store/internal.h"
 #include "features/residents/pages.h"
@@ -20,7 +21,8 @@ enum { REMINDED_DAYS = 7 };
 
 static const char *name_of(struct ledger_call *call, const char *member)
 {
-    return member[0] != '\0' ? ledger_member_name(call, member) : LT(call, MSG_SUPPLEMENT_OPERATOR);
+    return member[0] != '\0' ? ledger_member_name(call, member)
+                             : say(call, MSG_SUPPLEMENT_OPERATOR);
 }
 
 const char *import_words_origin(struct ledger_call *call, const struct import_run *run)
@@ -35,39 +37,39 @@ struct outline_part import_words_state(struct ledger_call *call, const struct im
     if (import_run_is_unfinished(run, call->now)) {
         return (struct outline_part){
             .tone = OUTLINE_CAUTION,
-            .label = LF(call, run->state == IMPORT_OPEN ? MSG_IMPORTS_STOPPED : MSG_IMPORTS_PARTIAL,
-                        done, total),
-            .line = LT(call, MSG_IMPORTS_FINISH)};
+            .label =
+                say(call, run->state == IMPORT_OPEN ? MSG_IMPORTS_STOPPED : MSG_IMPORTS_PARTIAL,
+                    done, total),
+            .line = say(call, MSG_IMPORTS_FINISH)};
     }
     if (run->state == IMPORT_OPEN) {
-        return (struct outline_part){.label = LF(call, MSG_IMPORTS_RUNNING, done, total)};
+        return (struct outline_part){.label = say(call, MSG_IMPORTS_RUNNING, done, total)};
     }
     if (run->state == IMPORT_DONE) {
         return (struct outline_part){.tone = OUTLINE_GOOD,
-                                     .label = LF(call, MSG_IMPORTS_DONE, done)};
+                                     .label = say(call, MSG_IMPORTS_DONE, done)};
     }
     if (run->state == IMPORT_UNDOING) {
         return (struct outline_part){
-            .label =
-                LF(call, MSG_IMPORTS_UNDOING, LN(call, import_run_count(call->store, run, "in")))};
+            .label = say(call, MSG_IMPORTS_UNDOING, import_run_count(call->store, run, "in"))};
     }
     int64_t kept = import_run_count(call->store, run, "kept");
     return (struct outline_part){
-        .label = LF(call, MSG_IMPORTS_UNDONE, LN(call, run->done - kept), LN(call, kept)),
-        .line = LF(call, MSG_IMPORTS_UNDONE_BY, name_of(call, run->undone_by))};
+        .label = say(call, MSG_IMPORTS_UNDONE, run->done - kept, kept),
+        .line = say(call, MSG_IMPORTS_UNDONE_BY, name_of(call, run->undone_by))};
 }
 
 const char *import_words_undo(struct ledger_call *call, const struct import_run *run)
 {
-    const char *text = LT(call, MSG_IMPORTS_UNDO_LINE);
+    const char *text = say(call, MSG_IMPORTS_UNDO_LINE);
     if (run->batch[0] != '\0') {
-        text = LP(call, "%s %s", text, LT(call, MSG_IMPORTS_UNDO_FIGURES));
+        text = LP(call, "%s %s", text, say(call, MSG_IMPORTS_UNDO_FIGURES));
     }
     bool has_later = db_int(call->store->db, 0,
                             "SELECT 1 FROM import_run WHERE station = ?1 AND state <> 'undone'"
                             " AND last_op > (SELECT last_op FROM import_run WHERE id = ?2)",
                             "ss", run->station, run->id) != 0;
-    return has_later ? LP(call, "%s %s", text, LT(call, MSG_IMPORTS_UNDO_LATER)) : text;
+    return has_later ? LP(call, "%s %s", text, say(call, MSG_IMPORTS_UNDO_LATER)) : text;
 }
 
 #define KEPT_COLUMNS(FIRST, NEXT)                                                                  \
@@ -84,7 +86,7 @@ static struct outline_part kept_row(struct ledger_call *call, struct query *quer
 {
     const char *kind = query_text(query, KEPT_COLUMN_KIND);
     const char *subject = query_text(query, KEPT_COLUMN_SUBJECT);
-    struct outline_part part = {.kind = OUTLINE_ROW, .line = LT(call, MSG_IMPORTS_KEPT_CHANGED)};
+    struct outline_part part = {.kind = OUTLINE_ROW, .line = say(call, MSG_IMPORTS_KEPT_CHANGED)};
     struct person person;
     int64_t number = 0;
     if (people_find(call->store, subject, &person)) {
@@ -94,10 +96,10 @@ static struct outline_part kept_row(struct ledger_call *call, struct query *quer
                                               person.building, call->arena));
         part.go = LP(call, PEOPLE_PERSON "/%s", person.id);
         if (erasure_bars_person(call->store, person.id)) {
-            part.line = LT(call, MSG_RIGHTS_STATE_ERASED);
+            part.line = say(call, MSG_RIGHTS_STATE_ERASED);
         } else if (person.op == query_int(query, KEPT_COLUMN_OP)) {
             part.line =
-                LT(call, str_equal(kind, "new") ? MSG_IMPORTS_KEPT_USED : MSG_IMPORTS_KEPT_LATE);
+                say(call, str_equal(kind, "new") ? MSG_IMPORTS_KEPT_USED : MSG_IMPORTS_KEPT_LATE);
         }
     } else if (str_equal(kind, "building") &&
                str_to_int(strrchr(subject, '/') + 1, 0, INT32_MAX, &number)) {
@@ -145,7 +147,7 @@ static void show_list(struct ledger_call *call)
             runs[n++] = runs[i];
         }
     }
-    ledger_title(call, LT(call, MSG_IMPORTS_TITLE), NULL);
+    ledger_title(call, say(call, MSG_IMPORTS_TITLE), NULL);
     struct slice slice = pick_slice(call, n, IMPORTS_PATH "/page", call->args[1]);
     for (size_t i = slice.from; i < slice.to; i++) {
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
@@ -157,7 +159,7 @@ static void show_list(struct ledger_call *call)
     }
     if (n == 0) {
         ledger_note(call, OUTLINE_INFO,
-                    LT(call, call->keys != NULL ? MSG_IMPORTS_NONE : MSG_IMPORTS_OFFLINE), NULL);
+                    say(call, call->keys != NULL ? MSG_IMPORTS_NONE : MSG_IMPORTS_OFFLINE), NULL);
     }
     call->page.up = "people";
 }
@@ -168,7 +170,7 @@ static void add_kept(struct ledger_call *call, const struct import_run *run, con
     if (kept == 0) {
         return;
     }
-    ledger_heading(call, LT(call, MSG_IMPORTS_KEPT));
+    ledger_heading(call, say(call, MSG_IMPORTS_KEPT));
     struct slice slice = pick_slice(call, kept, path, call->args[1]);
     struct outline_part *rows = NULL;
     size_t n = import_words_kept(call, run, slice.from, slice.to - slice.from, &rows);
@@ -180,24 +182,24 @@ static void add_kept(struct ledger_call *call, const struct import_run *run, con
 static void add_tool(struct ledger_call *call, const char *id, enum msg label, const char *go)
 {
     ledger_add(call, (struct outline_part){
-                         .kind = OUTLINE_TOOL, .id = id, .label = LT(call, label), .go = go});
+                         .kind = OUTLINE_TOOL, .id = id, .label = say(call, label), .go = go});
 }
 
 static void show_run(struct ledger_call *call, const struct import_run *run)
 {
     const char *path = LP(call, IMPORTS_PATH "/%s", run->id);
     bool may = import_undo_why_not(call->store, run, call->member, call->now) == REASON_NONE;
-    ledger_title(call, LT(call, MSG_IMPORTS_TITLE), import_words_origin(call, run));
+    ledger_title(call, say(call, MSG_IMPORTS_TITLE), import_words_origin(call, run));
     if (may && str_equal(call->args[1], "undo")) {
         json_t *body = json_pack("{ss ss}", "station", run->station, "undo", run->id);
-        ledger_note(call, OUTLINE_CAUTION, LF(call, MSG_IMPORTS_UNDO_SURE, LN(call, run->done)),
+        ledger_note(call, OUTLINE_CAUTION, say(call, MSG_IMPORTS_UNDO_SURE, run->done),
                     import_words_undo(call, run));
         ledger_add(call,
                    (struct outline_part){.kind = OUTLINE_MAIN,
                                          .id = "import.sure",
-                                         .label = LT(call, MSG_IMPORTS_UNDO),
+                                         .label = say(call, MSG_IMPORTS_UNDO),
                                          .deed = ledger_deed(call, OP_IMPORT_UNDO, body, NULL, path,
-                                                             LT(call, MSG_IMPORTS_UNDO_BEGUN))});
+                                                             say(call, MSG_IMPORTS_UNDO_BEGUN))});
         return;
     }
     ledger_add(call, import_words_state(call, run));
@@ -209,8 +211,7 @@ static void show_run(struct ledger_call *call, const struct import_run *run)
     if (may) {
         add_tool(call, "import.undo", MSG_IMPORTS_UNDO, LP(call, "%s/undo", path));
     } else if (run->state < IMPORT_UNDOING) {
-        ledger_note(call, OUTLINE_INFO, LF(call, MSG_IMPORTS_UNDO_WHO, LN(call, IMPORT_UNDO_DAYS)),
-                    NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_IMPORTS_UNDO_WHO, IMPORT_UNDO_DAYS), NULL);
     }
     add_kept(call, run, path);
     call->page.up = IMPORTS_PATH;

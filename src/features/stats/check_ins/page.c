@@ -2,6 +2,7 @@
 #include "core/fleet/name.h"
 #include "core/i18n/msg/riders.h"
 #include "core/i18n/msg/tables.h"
+#include "core/i18n/say.h"
 #include "core/pages/table.h"
 #include "core/store/internal.h"
 #include "features/stats/check_ins/tally.h"
@@ -34,12 +35,12 @@ static void put_table(struct ledger_call *call, const struct check_in_tally *tal
 {
     bool is_by_day = months_count(tally->period) == A_MONTH;
     day_number end = day_of_instant(tally->last_at > call->now ? tally->last_at : call->now);
-    ledger_column(call, LT(call, is_by_day ? MSG_CHECK_INS_DAY : MSG_CHECK_INS_MONTH));
-    put_number_column(call, LT(call, MSG_CHECK_INS_COUNT));
+    ledger_column(call, say(call, is_by_day ? MSG_CHECK_INS_DAY : MSG_CHECK_INS_MONTH));
+    put_number_column(call, say(call, MSG_CHECK_INS_COUNT));
     for (const struct check_in_kiosk *one = list_columns(tally); one != NULL; one = one->next) {
         put_number_column(call, kiosk_name(call->store, call->arena, call->lang, one->id));
     }
-    put_row(call, tally, (struct outline_part){.label = LT(call, MSG_CHECK_INS_TOTAL)},
+    put_row(call, tally, (struct outline_part){.label = say(call, MSG_CHECK_INS_TOTAL)},
             tally->period.first, tally->period.last);
     end = end < tally->period.last ? end : tally->period.last;
     /* The page begins with the latest, and an export with the earliest. */
@@ -73,15 +74,15 @@ static bool show(struct ledger_call *call)
     int64_t failures = store_failures(call->store);
     struct months months = figures_months(call, call->args[0]);
     struct check_in_tally tally = check_ins_read(call->store, call->station, months, call->arena);
-    ledger_title(call, LT(call, MSG_CHECK_INS_TITLE), LT(call, MSG_CHECK_INS_NO_NAMES));
+    ledger_title(call, say(call, MSG_CHECK_INS_TITLE), say(call, MSG_CHECK_INS_NO_NAMES));
     call->page.up = "";
     figures_offer_months(call, months, CHECK_INS_PATH, "");
     ledger_heading(call, LP(call, "%s · %s", text_in(station->name, call->lang),
                             months_words(months, call->lang, call->arena)));
     if (tally.kiosks == NULL) {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_CHECK_INS_NONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_CHECK_INS_NONE), NULL);
     } else {
-        ledger_offer_export(call, LT(call, MSG_TABLE_EXPORT));
+        ledger_offer_export(call, say(call, MSG_TABLE_EXPORT));
         put_table(call, &tally);
     }
     figures_check_read(call, failures);
@@ -95,8 +96,8 @@ static void offer(struct ledger_call *call)
         ledger_add(call, (struct outline_part){.kind = OUTLINE_ROW,
                                                .id = "ledger.check_ins",
                                                .icon = "scan",
-                                               .label = LT(call, MSG_CHECK_INS_TITLE),
-                                               .line = LT(call, MSG_CHECK_INS_LINE),
+                                               .label = say(call, MSG_CHECK_INS_TITLE),
+                                               .line = say(call, MSG_CHECK_INS_LINE),
                                                .go = CHECK_INS_PATH});
     }
 }

@@ -1,21 +1,23 @@
 /* The page of how requests ended, with a row for each outside party. */
 #include "core/i18n/msg/figures.h"
+#include "core/i18n/say.h"
 #include "features/stats/indicators/outcomes.h"
 #include "features/stats/indicators/view.h"
 
 static void put_endings(const struct figures_view *view)
 {
     struct ledger_call *call = view->call;
-    ledger_heading(call, LT(call, MSG_OUTCOMES_ENDINGS));
+    ledger_heading(call, say(call, MSG_OUTCOMES_ENDINGS));
     for (enum ending ending = 0; ending < ENDINGS; ending++) {
         const struct figure *figure = ending_figure(view->count, ending);
         struct amount amount = count_amount(view->count, figure, view->months, WHOLE_STATION);
-        ledger_add(call, (struct outline_part){
-                             .kind = OUTLINE_ROW,
-                             .id = LP(call, "ending.%s", measure_word(figure->measure)),
-                             .label = LF(call, MSG_FIGURES_NAMED, text_in(figure->name, call->lang),
-                                         view_amount(view, figure, amount)),
-                             .go = view_figure_path(view, figure, STEP_ALL, OUTCOMES_WORD)});
+        ledger_add(call,
+                   (struct outline_part){
+                       .kind = OUTLINE_ROW,
+                       .id = LP(call, "ending.%s", measure_word(figure->measure)),
+                       .label = say(call, MSG_FIGURES_NAMED, text_in(figure->name, call->lang),
+                                    view_amount(view, figure, amount)),
+                       .go = view_figure_path(view, figure, STEP_ALL, OUTCOMES_WORD)});
     }
 }
 
@@ -28,9 +30,9 @@ static void put_cell(struct ledger_call *call, int column, const char *label)
 
 static void put_parties(struct ledger_call *call, struct parties parties)
 {
-    put_cell(call, 0, LT(call, MSG_OUTCOMES_PARTY));
+    put_cell(call, 0, say(call, MSG_OUTCOMES_PARTY));
     for (enum party_column column = 0; column < PARTY_COLUMNS; column++) {
-        put_cell(call, (int)column + 1, LT(call, party_column_name(column)));
+        put_cell(call, (int)column + 1, say(call, party_column_name(column)));
     }
     for (size_t i = 0; i < parties.n; i++) {
         put_cell(call, 0, text_in(parties.all[i].name, call->lang));
@@ -38,8 +40,8 @@ static void put_parties(struct ledger_call *call, struct parties parties)
             put_cell(call, (int)column + 1, party_number(&parties.all[i], column, call->arena));
         }
     }
-    ledger_note(call, OUTLINE_INFO, LT(call, MSG_OUTCOMES_NOTE_JOBS),
-                LT(call, MSG_OUTCOMES_NOTE_ON_TIME));
+    ledger_note(call, OUTLINE_INFO, say(call, MSG_OUTCOMES_NOTE_JOBS),
+                say(call, MSG_OUTCOMES_NOTE_ON_TIME));
 }
 
 void view_put_outcomes(const struct figures_view *view)
@@ -47,11 +49,11 @@ void view_put_outcomes(const struct figures_view *view)
     struct ledger_call *call = view->call;
     struct parties parties = parties_count(view->count, view->months);
     put_endings(view);
-    ledger_heading(call, LT(call, MSG_OUTCOMES_PARTIES));
+    ledger_heading(call, say(call, MSG_OUTCOMES_PARTIES));
     if (parties.n > 0) {
         put_parties(call, parties);
     } else {
-        ledger_note(call, OUTLINE_INFO, LT(call, MSG_OUTCOMES_NONE), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_OUTCOMES_NONE), NULL);
     }
 }
 

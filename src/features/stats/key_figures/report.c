@@ -3,6 +3,7 @@
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/i18n/msg/figures.h"
+#include "core/i18n/say.h"
 
 enum { EM_STATION = 8 };
 
@@ -45,10 +46,10 @@ static void begin_sheet(struct making *making, struct group *group, const char *
     table->head_columns = at;
     table->columns[0].em = EM_CODE;
     table->columns[at - 2] = (struct paper_column){EM_NAME, true};
-    cells[0] = making_label(MT(making, MSG_PAPER_CODE));
-    cells[at - 2] = making_label(MT(making, MSG_PAPER_FIGURE));
-    cells[at - 1] = making_label(MT(making, MSG_PAPER_UNIT));
-    cells[at] = making_label(MT(making, MSG_PAPER_TOTAL));
+    cells[0] = making_label(say(making, MSG_PAPER_CODE));
+    cells[at - 2] = making_label(say(making, MSG_PAPER_FIGURE));
+    cells[at - 1] = making_label(say(making, MSG_PAPER_UNIT));
+    cells[at] = making_label(say(making, MSG_PAPER_TOTAL));
     for (size_t i = 0; i < group->n; i++) {
         table->columns[at + totals + i].em = group->n > 1 ? EM_STATION : 2 * EM_STATION;
         cells[at + totals + i] = making_label(making_copy(making, group->rows[i]->station->name));
@@ -73,7 +74,7 @@ static void end_sheet(struct making *making, const struct group *group)
         making_note_silence(making, group->rows[i]->station->id);
     }
     if (months_is_week(making->order->months)) {
-        making_note(making, MT(making, MSG_TREND_WEEK_NOTE));
+        making_note(making, say(making, MSG_TREND_WEEK_NOTE));
     }
     making_legend(making);
 }
@@ -99,8 +100,8 @@ static void put_key(struct making *making, const struct group *group, enum key_f
     }
     struct figure figure = {.share_of = key >= KEY_SUMS ? "sum" : ""};
     struct key_sums total = add_up(group);
-    struct paper_cell *cells = add_line(making, group, MT(making, key_name(key)),
-                                        key >= KEY_SUMS ? "%" : MT(making, unit));
+    struct paper_cell *cells = add_line(making, group, say(making, key_name(key)),
+                                        key >= KEY_SUMS ? "%" : say(making, unit));
     cells[0] = making_amount(making, &figure, key_amount(NULL, &total, key));
     for (size_t i = 0; group->n > 1 && i < group->n; i++) {
         cells[1 + i] = making_amount(making, &figure, key_amount(NULL, &group->rows[i]->sums, key));
@@ -239,7 +240,7 @@ static void put_group(struct making *making, struct group *group)
     if (report != NULL) {
         put_form(making, group, report);
     } else {
-        begin_sheet(making, group, MT(making, MSG_TREND_REPORT), false);
+        begin_sheet(making, group, say(making, MSG_TREND_REPORT), false);
         for (size_t i = 0; i < sizeof usual / sizeof usual[0]; i++) {
             put_key(making, group, usual[i]);
         }
@@ -251,7 +252,7 @@ static void put_group(struct making *making, struct group *group)
         making_note(making, apart);
     }
     if (group->n > 1) {
-        making_note(making, MT(making, MSG_TREND_TOTAL_NOTE));
+        making_note(making, say(making, MSG_TREND_TOTAL_NOTE));
     }
     end_sheet(making, group);
     if (report != NULL) {
@@ -292,7 +293,7 @@ size_t key_report_add(struct making *making, const struct key_summary *summary)
     size_t sheets = 0;
     making->document->author = station[0] != '\0'
                                    ? making_copy(making, summary->rows[0].station->name)
-                                   : MT(making, MSG_TREND_STREET);
+                                   : say(making, MSG_TREND_STREET);
     if (station[0] != '\0' && key_report_find(making->catalogue, station) != NULL) {
         put_own_form(making, summary, key_report_find(making->catalogue, station));
         return 1;
@@ -311,7 +312,7 @@ size_t key_report_add(struct making *making, const struct key_summary *summary)
             sheet->name = arena_printf(making->arena, "%zu. %s", ++sheets, sheet->title);
         }
     }
-    making_title(making, MT(making, MSG_TREND_REPORT),
+    making_title(making, say(making, MSG_TREND_REPORT),
                  months_words(making->order->months, making->lang, making->arena));
     return sheets;
 }
@@ -322,12 +323,12 @@ void key_report_add_services(struct making *making, const struct key_summary *su
     for (; group.n < summary->rows_len; group.n++) {
         group.rows[group.n] = &summary->rows[group.n];
     }
-    begin_sheet(making, &group, MT(making, MSG_TREND_SERVICES), false);
+    begin_sheet(making, &group, say(making, MSG_TREND_SERVICES), false);
     put_key(making, &group, KEY_SERVICES);
     for (size_t i = 0; i < KEY_SERVICE_PARTS; i++) {
         put_key(making, &group, key_service_parts[i]);
     }
-    making_note(making, MT(making, MSG_TREND_SERVICES_SUM));
-    making_note(making, MT(making, MSG_TREND_SERVICES_NOTE));
+    making_note(making, say(making, MSG_TREND_SERVICES_SUM));
+    making_note(making, say(making, MSG_TREND_SERVICES_NOTE));
     end_sheet(making, &group);
 }

@@ -2,6 +2,7 @@
 
 #include "core/i18n/msg/figures.h"
 #include "core/i18n/msg/use.h"
+#include "core/i18n/say.h"
 #include "features/kiosk_use/totals.h"
 
 /* Begins a table and writes its heading row: "station", then the `n` headings in `heads`. The first
@@ -14,7 +15,7 @@ static struct paper_table *begin_table(struct making *making, const enum msg *he
     table->head_rows = 1;
     table->head_columns = names;
     for (size_t i = 0; i <= n; i++) {
-        cells[i] = making_label(MT(making, i == 0 ? MSG_TREND_STATION : heads[i - 1]));
+        cells[i] = making_label(say(making, i == 0 ? MSG_TREND_STATION : heads[i - 1]));
         table->columns[i] = (struct paper_column){i < names ? EM_NAME : EM_NUMBER, i < names};
     }
     return table;
@@ -50,7 +51,7 @@ static void put_kiosks(struct making *making, const struct use_station *all, siz
             put_row(making, table, use, one->name, one->days > 0 ? known : unknown);
         }
     }
-    making_note(making, MT(making, MSG_USE_NOTE));
+    making_note(making, say(making, MSG_USE_NOTE));
 }
 
 /* Adds a table of usage counts for each station: with `are_forms`, how often each form was begun
@@ -72,7 +73,7 @@ static void put_things(struct making *making, const struct use_station *all, siz
         }
     }
     if (table != NULL && !are_forms) {
-        making_note(making, MF(making, MSG_USE_ERRANDS_NOTE, MN(making, USE_ERRAND_LEAST)));
+        making_note(making, say(making, MSG_USE_ERRANDS_NOTE, USE_ERRAND_LEAST));
     }
 }
 
@@ -84,9 +85,9 @@ void use_sheet_add(struct making *making)
                                           order->months.last, making->lang};
     size_t n = 0;
     const struct use_station *all = use_read(&question, making->arena, &n);
-    (void)making_sheet_of_months(making, MT(making, MSG_USE_SHEET));
+    (void)making_sheet_of_months(making, say(making, MSG_USE_SHEET));
     put_kiosks(making, all, n);
-    making_heading(making, MT(making, MSG_USE_WAYS), NULL);
+    making_heading(making, say(making, MSG_USE_WAYS), NULL);
     struct paper_table *table = begin_table(making, ways, USE_WAYS, 1);
     for (size_t i = 0; i < n; i++) {
         put_row(making, table, &all[i], NULL, all[i].ways);

@@ -4,6 +4,7 @@
 #include "core/i18n/msg/figures.h"
 #include "core/i18n/msg/register.h"
 #include "core/i18n/phrase.h"
+#include "core/i18n/say.h"
 #include "features/stats/indicators/content.h"
 
 static bool says(struct cell cell, enum msg msg)
@@ -70,7 +71,7 @@ static void settle_total(struct import *import, struct table_amount *total,
         if (sum > 0) {
             import_tell(
                 import, IMPORT_REMARK, spot_name(import, total->spot),
-                IF(import, MSG_IMPORT_ONLY_TOTAL, text_in(total->figure->name, import->lang)));
+                say(import, MSG_IMPORT_ONLY_TOTAL, text_in(total->figure->name, import->lang)));
         }
     }
 }

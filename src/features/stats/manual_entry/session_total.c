@@ -11,6 +11,7 @@
 #include "core/i18n/msg/figures.h"
 #include "core/i18n/msg/neighbours.h"
 #include "core/i18n/msg/timetable.h"
+#include "core/i18n/say.h"
 #include "core/pages/form.h"
 #include "core/store/internal.h"
 #include "features/stats/indicators/content.h"
@@ -119,7 +120,7 @@ const char *session_total_ask(struct ledger_call *call, const struct figure *fig
     }
     /* The id names the day, so the form asks again when the day changes. */
     struct ledger_option other = {.id = teams_date(call, day),
-                                  .label = LT(call, MSG_ATTENDANCE_OTHER_EVENT)};
+                                  .label = say(call, MSG_ATTENDANCE_OTHER_EVENT)};
     qsort(options.data, options.len / sizeof other, sizeof other, compare_times);
     buf_append(&options, &other, sizeof other);
     const char *stored = other.id;
@@ -129,8 +130,8 @@ const char *session_total_ask(struct ledger_call *call, const struct figure *fig
     const char *id =
         ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_ONE,
                                                  .name = "session",
-                                                 .label = LT(call, MSG_ATTENDANCE_WHICH),
-                                                 .hint = LT(call, MSG_ATTENDANCE_WHICH_HINT),
+                                                 .label = say(call, MSG_ATTENDANCE_WHICH),
+                                                 .hint = say(call, MSG_ATTENDANCE_WHICH_HINT),
                                                  .stored = stored,
                                                  .refreshes = true,
                                                  .width = 4,
@@ -168,11 +169,11 @@ int64_t session_total_ask_people(struct ledger_call *call, const char *session)
         call,
         (struct ledger_field){.kind = LEDGER_FIELD_NUMBER,
                               .name = "people",
-                              .label = LT(call, MSG_ATTENDANCE_HOW_MANY),
+                              .label = say(call, MSG_ATTENDANCE_HOW_MANY),
                               .stored = counted > 0 ? LP(call, "%lld", (long long)counted) : NULL,
                               .most = PEOPLE_DIGITS});
     if (!str_to_int(typed + strspn(typed, "0"), 1, PEOPLE_MAX, &people)) {
-        ledger_field_error(call, "people", LT(call, MSG_SUPPLEMENT_NEEDS_AMOUNT));
+        ledger_field_error(call, "people", say(call, MSG_SUPPLEMENT_NEEDS_AMOUNT));
     }
     return people;
 }
@@ -187,7 +188,7 @@ struct ledger_deed *session_total_record(struct ledger_call *call, const char *s
     int64_t counted = count_people(call, session);
     int64_t minutes = is_recorded ? was.minutes : (plan.ends_at - plan.starts_at) / MINUTE_S;
     if (total < counted) { /* She has probably typed only the people who were not ticked. */
-        ledger_field_error(call, field, LF(call, MSG_ATTENDANCE_TOO_FEW, LN(call, counted)));
+        ledger_field_error(call, field, say(call, MSG_ATTENDANCE_TOO_FEW, counted));
     }
     json_t *body =
         json_pack("{ss ss ss sI sI sI ss so}", "event", session, "station", call->station, "date",
@@ -198,5 +199,5 @@ struct ledger_deed *session_total_record(struct ledger_call *call, const char *s
         json_object_set_new(body, "imported", json_true());
     }
     return ledger_deed(call, OP_RECAP, body, NULL, LP(call, "events/one/%s", session),
-                       LT(call, MSG_RECAP_SAVED));
+                       say(call, MSG_RECAP_SAVED));
 }

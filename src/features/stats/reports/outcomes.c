@@ -2,6 +2,7 @@
  * form that counts requests. */
 #include "features/stats/indicators/outcomes.h"
 #include "core/i18n/msg/figures.h"
+#include "core/i18n/say.h"
 #include "features/stats/reports/making.h"
 
 static struct amount count_ending(const struct making *making, const struct figure *figure)
@@ -14,7 +15,7 @@ static void put_endings(struct making *making)
     static const struct paper_head heads[] = {{MSG_PAPER_FIGURE, {EM_NAME, true}},
                                               {MSG_PAPER_VALUE, {EM_NUMBER, false}},
                                               {MSG_PAPER_DEFINITION, {3 * EM_NAME, true}}};
-    making_heading(making, MT(making, MSG_OUTCOMES_ENDINGS), NULL);
+    making_heading(making, say(making, MSG_OUTCOMES_ENDINGS), NULL);
     struct paper_table *table = making_table(making, 0);
     making_heads(making, table, heads, sizeof heads / sizeof heads[0]);
     for (enum ending ending = 0; ending < ENDINGS; ending++) {
@@ -61,13 +62,13 @@ static void fill_sheet(struct making *making, struct parties parties)
 {
     making->has_supplement = making->has_unknown = making->has_attention = false;
     put_endings(making);
-    making_heading(making, MT(making, MSG_OUTCOMES_PARTIES), NULL);
+    making_heading(making, say(making, MSG_OUTCOMES_PARTIES), NULL);
     if (parties.n > 0) {
         fill_parties(making, making_table(making, 0), parties);
-        making_note(making, MT(making, MSG_OUTCOMES_NOTE_JOBS));
-        making_note(making, MT(making, MSG_OUTCOMES_NOTE_ON_TIME));
+        making_note(making, say(making, MSG_OUTCOMES_NOTE_JOBS));
+        making_note(making, say(making, MSG_OUTCOMES_NOTE_ON_TIME));
     } else {
-        making_note(making, MT(making, MSG_OUTCOMES_NONE));
+        making_note(making, say(making, MSG_OUTCOMES_NONE));
     }
     making_legend(making);
 }
@@ -75,7 +76,7 @@ static void fill_sheet(struct making *making, struct parties parties)
 enum status outcomes_make(struct making *making)
 {
     struct parties parties = parties_count(making->count, making->order->months);
-    making_sheet_of_months(making, MT(making, MSG_OUTCOMES_TITLE));
+    making_sheet_of_months(making, say(making, MSG_OUTCOMES_TITLE));
     fill_sheet(making, parties);
     fill_parties(making, &making->document->list, parties);
     return OK;
@@ -89,7 +90,7 @@ void outcomes_append(struct making *making)
         count_ending(making, ending_figure(making->count, ENDING_REFERRED)).n == 0) {
         return;
     }
-    struct paper_sheet *sheet = making_sheet(making, MT(making, MSG_OUTCOMES_TITLE));
+    struct paper_sheet *sheet = making_sheet(making, say(making, MSG_OUTCOMES_TITLE));
     sheet->left = form->left;
     sheet->right = form->right;
     fill_sheet(making, parties);

@@ -5,6 +5,7 @@
 #include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/care.h"
 #include "core/i18n/msg/register.h"
+#include "core/i18n/say.h"
 #include "core/store/records/retired.h"
 #include "features/lending/content.h"
 #include "features/publishing/publication.h"
@@ -212,7 +213,7 @@ static void put_care(struct resident_page *page, const struct resident_history *
     html_write(html, "<div class=\"body stack\">");
     if (care->standing.alert != CARE_CALM || care->standing.is_unseen) {
         html_notice(html, "bad",
-                    care->standing.is_unseen ? LT(call, MSG_CARE_NOT_LOOKED)
+                    care->standing.is_unseen ? say(call, MSG_CARE_NOT_LOOKED)
                                              : care_describe_case(call, care).state);
     }
     unsigned follow_ups = care_find_follow_ups(&care->standing, html->now);

@@ -15,6 +15,7 @@
 #include "core/i18n/msg/requests.h"
 #include "core/i18n/msg/staff.h"
 #include "core/i18n/msg/teams.h"
+#include "core/i18n/say.h"
 #include "core/i18n/text.h"
 #include "core/pages/form.h"
 #include "core/pages/table.h"
@@ -68,7 +69,7 @@ static void put_waiting(struct ledger_call *call)
             continue;
         }
         if (is_first) {
-            ledger_note(call, OUTLINE_CAUTION, LT(call, MSG_SHIFT_WAITING), NULL);
+            ledger_note(call, OUTLINE_CAUTION, say(call, MSG_SHIFT_WAITING), NULL);
         }
         is_first = false;
         ledger_add(call,
@@ -137,7 +138,7 @@ static size_t ask_requests(struct shift *shift)
             ledger_field(
                 call, (struct ledger_field){.kind = LEDGER_FIELD_SEVERAL,
                                             .name = LP(call, "give_%s", key),
-                                            .label = LF(call, MSG_STAFF_SLIP_NUMBER, work->place),
+                                            .label = say(call, MSG_STAFF_SLIP_NUMBER, work->place),
                                             .stored = work->id,
                                             .is_default = true,
                                             .is_optional = true,
@@ -147,7 +148,7 @@ static size_t ask_requests(struct shift *shift)
         const char *note =
             ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_LINES,
                                                      .name = LP(call, "note_%s", key),
-                                                     .label = LT(call, MSG_SHIFT_NOTE),
+                                                     .label = say(call, MSG_SHIFT_NOTE),
                                                      .most = NOTE_MOST,
                                                      .is_optional = true,
                                                      .width = 2});
@@ -157,8 +158,7 @@ static size_t ask_requests(struct shift *shift)
     }
     call->page.has_opened = call->page.has_opened || reader.shown->n > 0;
     if (n > REQUESTS_MAX) {
-        ledger_note(call, OUTLINE_INFO,
-                    LF(call, MSG_SHIFT_MORE, LN(call, (int64_t)n - REQUESTS_MAX)), NULL);
+        ledger_note(call, OUTLINE_INFO, say(call, MSG_SHIFT_MORE, (int64_t)n - REQUESTS_MAX), NULL);
     }
     return n;
 }
@@ -180,8 +180,8 @@ static void ask_residents(struct shift *shift, enum work_kind kind)
         n += is_own(shift, &shift->works.all[i], kind);
     }
     const struct ledger_option all = {
-        "all", .label = LF(call, is_file ? MSG_SHIFT_FILES_N : MSG_SHIFT_CALLS_N, LN(call, n))};
-    const char *label = LT(call, is_file ? MSG_CARE_FILES : MSG_DAY_OFF_TITLE);
+        "all", .label = say(call, is_file ? MSG_SHIFT_FILES_N : MSG_SHIFT_CALLS_N, n)};
+    const char *label = say(call, is_file ? MSG_CARE_FILES : MSG_DAY_OFF_TITLE);
     if (n == 0 || ledger_field(call, (struct ledger_field){.kind = LEDGER_FIELD_SEVERAL,
                                                            .name = is_file ? "files" : "calls",
                                                            .label = label,
@@ -240,7 +240,7 @@ static void put_form(struct shift *shift, const struct member *whose, bool is_ti
     }
     if (shift->to != NULL) {
         const char *obstacle = shift->deed == NULL
-                                   ? LT(call, MSG_SHIFT_NONE_TICKED)
+                                   ? say(call, MSG_SHIFT_NONE_TICKED)
                                    : posts_find_obstacle(call, shift->to, shift->given);
         if (obstacle != NULL) {
             ledger_field_error(call, "to", obstacle);
@@ -249,7 +249,7 @@ static void put_form(struct shift *shift, const struct member *whose, bool is_ti
             shift->deed->said = posts_say_given(call, shift->to, (int64_t)shift->given.n);
         }
     }
-    ledger_submit(call, "shift.save", LT(call, MSG_SHIFT_GIVE), shift->deed);
+    ledger_submit(call, "shift.save", say(call, MSG_SHIFT_GIVE), shift->deed);
 }
 
 static bool show(struct ledger_call *call)
@@ -263,10 +263,10 @@ static bool show(struct ledger_call *call)
     struct shift shift = {.call = call, .works = work_list(call, whose)};
     const char *list = whose != NULL ? LP(call, "posts/of/%s", whose->id) : "posts";
     if (is_ticked) {
-        ledger_title(call, LT(call, MSG_POSTS_GIVE), whose != NULL ? whose->name : NULL);
+        ledger_title(call, say(call, MSG_POSTS_GIVE), whose != NULL ? whose->name : NULL);
         shift.works = keep_ticked(call, shift.works);
     } else {
-        ledger_title(call, LT(call, MSG_STAFF_HAND_OVER), LT(call, MSG_SHIFT_LINE));
+        ledger_title(call, say(call, MSG_STAFF_HAND_OVER), say(call, MSG_SHIFT_LINE));
         if (shift.works.n > 0) {
             ledger_tool(call, "shift.some", "list", MSG_POSTS_SOME, list);
         }
@@ -278,7 +278,7 @@ static bool show(struct ledger_call *call)
         put_form(&shift, whose, is_ticked);
     } else if (!has_untold) {
         ledger_note(call, OUTLINE_INFO,
-                    LT(call, is_ticked ? MSG_POSTS_NONE_TICKED : MSG_STAFF_HAND_OVER_NONE), NULL);
+                    say(call, is_ticked ? MSG_POSTS_NONE_TICKED : MSG_STAFF_HAND_OVER_NONE), NULL);
     }
     return true;
 }
